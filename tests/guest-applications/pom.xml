@@ -41,17 +41,6 @@
         <directory>${project.basedir}/src/test/resources</directory>
       </testResource>
     </testResources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- Disables the compiler checks of the parent. -->
-          <compilerArgs combine.self="override"/>
-          <annotationProcessorPaths combine.self="override"/>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>

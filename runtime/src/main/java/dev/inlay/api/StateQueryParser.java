@@ -5,6 +5,7 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.json.AppJson;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQuery.Compare;
@@ -49,13 +50,13 @@ public final class StateQueryParser {
                     e);
         }
         Map<String, Object> query = object(document, "the body");
-        Map<String, Object> filter = object(query.get("filter"), "filter");
-        Map<String, Object> page = object(query.get("page"), "page");
+        Map<String, Object> filter = object(AppJson.field(query, "filter"), "filter");
+        Map<String, Object> page = object(AppJson.field(query, "page"), "page");
         return new StateQuery(
                 filter.isEmpty() ? null : filter(filter, 0),
-                sort(query.get("sort")),
-                limit(page.get("limit")),
-                token(page.get("token")),
+                sort(AppJson.field(query, "sort")),
+                limit(AppJson.field(page, "limit")),
+                token(AppJson.field(page, "token")),
                 metadata);
     }
 
@@ -118,8 +119,9 @@ public final class StateQueryParser {
         List<Sort> sort = new ArrayList<>();
         for (Object each : value == null ? List.of() : list(value, "sort")) {
             Map<String, Object> item = object(each, "an item of sort");
-            Object order = item.get("order");
-            sort.add(new Sort(String.valueOf(item.get("key")), "DESC".equalsIgnoreCase(String.valueOf(order))));
+            Object order = AppJson.field(item, "order");
+            sort.add(new Sort(
+                    String.valueOf(AppJson.field(item, "key")), "DESC".equalsIgnoreCase(String.valueOf(order))));
         }
         return sort;
     }

@@ -93,7 +93,7 @@ public record AppConfiguration(List<String> entities, ActorSettings actors, List
         return new ActorSettings(
                 fields.text("actorIdleTimeout"),
                 fields.text("drainOngoingCallTimeout"),
-                fields.has("drainRebalancedActors") ? fields.flag("drainRebalancedActors") : null,
+                fields.raw("drainRebalancedActors") != null ? fields.flag("drainRebalancedActors") : null,
                 reentrancy(fields.child("reentrancy")),
                 fields.text("callTimeout"));
     }

@@ -1,9 +1,9 @@
 package dev.inlay.app;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -56,7 +56,7 @@ public final class ConfigurationRequest {
             return Mono.just(AppConfiguration.EMPTY);
         }
         return response.body().toBytes(MAX_SIZE).map(bytes -> {
-            Map<String, Object> document = JsonCodec.standard().decode(bytes, DOCUMENT.type());
+            Map<String, Object> document = AppJson.decode(bytes, DOCUMENT.type());
             LOG.info("Loaded the configuration of the application from /dapr/config");
             return document == null ? AppConfiguration.EMPTY : AppConfiguration.read(document);
         });

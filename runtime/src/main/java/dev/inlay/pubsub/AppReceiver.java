@@ -4,10 +4,10 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.app.TopicCallbacks;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
-import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -121,10 +121,11 @@ final class AppReceiver implements EventReceiver {
                         path + " responded with status " + response.status(), response.status()));
     }
 
-    /** As in Dapr, a body that says nothing means success. */
+    /** As in Dapr, a body that says nothing means success, and so does a status that is not text. */
     static DeliveryStatus readStatus(byte[] body) {
-        Object word = document(body).get("status");
-        return word == null || word.equals("") ? DeliveryStatus.SUCCESS : status(word);
+        return AppJson.field(document(body), "status") instanceof String word && !word.isEmpty()
+                ? status(word)
+                : DeliveryStatus.SUCCESS;
     }
 
     /** The status that a word stands for; throws {@link RejectedEventException} if the event is to be delivered again. */
@@ -136,12 +137,12 @@ final class AppReceiver implements EventReceiver {
         return status;
     }
 
-    private static Map<String, DeliveryStatus> statuses(byte[] body) {
+    static Map<String, DeliveryStatus> statuses(byte[] body) {
         Map<String, Object> words = new HashMap<>();
-        if (document(body).get("statuses") instanceof List<?> entries) {
+        if (AppJson.field(document(body), "statuses") instanceof List<?> entries) {
             for (Object entry : entries) {
-                if (entry instanceof Map<?, ?> fields && fields.get("status") != null) {
-                    words.put(String.valueOf(fields.get("entryId")), fields.get("status"));
+                if (entry instanceof Map<?, ?> fields && AppJson.field(fields, "status") instanceof String word) {
+                    words.put(String.valueOf(AppJson.field(fields, "entryId")), word);
                 }
             }
         }
@@ -167,11 +168,8 @@ final class AppReceiver implements EventReceiver {
 
     /** The fields of a response; none if it is not a JSON object. */
     private static Map<String, Object> document(byte[] body) {
-        if (body.length == 0) {
-            return Map.of();
-        }
         try {
-            @Nullable Map<String, Object> document = JsonCodec.standard().decode(body, DOCUMENT.type());
+            @Nullable Map<String, Object> document = AppJson.decode(body, DOCUMENT.type());
             return document == null ? Map.of() : document;
         } catch (CodecException notJson) {
             return Map.of();

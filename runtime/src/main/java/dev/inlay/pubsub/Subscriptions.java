@@ -4,11 +4,11 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.app.InitEndpoint;
 import dev.inlay.app.TopicCallbacks;
 import dev.inlay.block.BlockContext;
-import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidManifestException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -345,8 +345,7 @@ final class Subscriptions implements TopicRegistry {
             return Mono.just(List.of());
         }
         return response.body().toBytes(MAX_DOCUMENT).map(bytes -> {
-            List<Object> document =
-                    bytes.length == 0 ? null : JsonCodec.standard().decode(bytes, DOCUMENT.type());
+            List<Object> document = AppJson.decode(bytes, DOCUMENT.type());
             return document == null ? List.of() : read(document, true);
         });
     }

@@ -133,7 +133,6 @@ public final class HttpAppChannel implements AppChannel {
                 throw InlayException.of(CommonError.BAD_REQUEST, "the verb CONNECT cannot be passed to an application");
             }
             URI target = application.get();
-            checkEscapes(request, target);
             Mono<HttpClient> client = (CallbackPaths.isActor(request) ? actors : general).client(target);
             return client.flatMap(selected -> exchange(selected, target, request))
                     .flatMap(response -> bufferSmall(request, response))
@@ -172,12 +171,13 @@ public final class HttpAppChannel implements AppChannel {
 
     /**
      * Rejects paths that Dapr would reject. Dapr parses the decoded path again, which fails if it still contains an
-     * invalid escape. Accepting such a path here would hide the problem until the application runs with Dapr.
-     * The names of actors and jobs are data, which can contain any percent sign.
+     * invalid escape. The names of actors and jobs are data, which can contain any percent sign.
      *
      * @param target scheme, host and port of the application
      * @throws InlayException if the decoded path contains an invalid escape
+     * @deprecated the channels pass such paths on
      */
+    @Deprecated
     public static void checkEscapes(InvokeRequest request, URI target) {
         if (request.method().indexOf('%') < 0 || CallbackPaths.isCallback(request)) {
             return;

@@ -89,7 +89,7 @@ public record InvokeRequest(
      * @throws InvalidMethodException if it contains characters that are not allowed
      */
     public String actorMethod() {
-        return plainMethod == null ? path().decoded() : MethodPath.resolvePlain(plainMethod);
+        return plainMethod == null ? path().asName() : MethodPath.resolvePlain(plainMethod);
     }
 
     /**

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The normalized path of a method. Normalization ensures that the path that access rules compare and the path that is
  * sent are the same. It follows Dapr: the path is percent-decoded; {@code .} and {@code ..} are resolved and never lead
- * above the root; {@code #}, {@code ?} and control characters are rejected. In addition {@code ..;x} counts as {@code
- * ..}, because Java servers remove path parameters.
+ * above the root; control characters are rejected. Unlike in Dapr, {@code #} and {@code ?} are rejected only if they are
+ * not encoded, and {@code ..;x} counts as {@code ..}, because Java servers remove path parameters.
  *
  * @param decoded the decoded and resolved path without leading slash, for access rules and policies
  * @param encoded the same path for the request line: as received if nothing had to be resolved, except that invalid
@@ -31,10 +31,15 @@ public record MethodPath(String decoded, String encoded) {
      * @throws InvalidMethodException if it contains characters that are not allowed; the message names them
      */
     public static MethodPath of(String raw) {
+        MethodPath path = normalize(raw);
+        check(path.decoded, endOf(raw) == raw.length());
+        return path;
+    }
+
+    private static MethodPath normalize(String raw) {
         String path = withoutLeadingSlashes(raw);
         String decoded = decode(path);
         String resolved = resolve(decoded);
-        check(resolved);
         return new MethodPath(resolved, resolved.equals(decoded) ? encode(path, true) : encode(resolved, false));
     }
 
@@ -52,20 +57,30 @@ public record MethodPath(String decoded, String encoded) {
 
     static String resolvePlain(String plain) {
         String path = withoutLeadingSlashes(plain);
-        check(path);
+        check(path, false);
         return resolve(path);
     }
 
+    /** The decoded path as the name of an actor's method, in which {@code #} and {@code ?} are never allowed. */
+    String asName() {
+        check(decoded, false);
+        return decoded;
+    }
+
     /**
-     * All paths that applications may derive from this one: encoded and decoded, with and without path parameters
-     * ({@code orders;v=1}), with backslashes and with slashes instead. Access control must deny a call if a deny rule
-     * matches any of them, and allow it only if all are allowed.
+     * All paths that applications may derive from this one: decoded once and twice, with encoded slashes as text and
+     * as separators, with and without path parameters ({@code orders;v=1}), whole and up to a decoded {@code ?} or {@code
+     * #}, with backslashes and with slashes instead. Access control must deny a call if a deny rule matches any of them,
+     * and allow it only if all are allowed.
      */
     public Set<String> interpretations() {
-        Set<String> interpretations = new LinkedHashSet<>(List.of(decoded, of(encoded).decoded));
-        if (encoded.indexOf(';') >= 0) {
-            // Servers remove parameters before decoding, so an encoded slash in a parameter is no separator.
-            interpretations.add(of(withoutParameters(encoded)).decoded);
+        Set<String> interpretations = decodings();
+        if (encoded.indexOf('%') >= 0) {
+            String once = resolve(withoutLeadingSlashes(toPeerFormat()));
+            interpretations.addAll(new MethodPath(once, normalize(encode(once, true)).encoded).decodings());
+            for (String path : List.copyOf(interpretations)) {
+                interpretations.add(resolve(path.substring(0, endOf(path))));
+            }
         }
         for (String path : List.copyOf(interpretations)) {
             String slashed = path.indexOf('\\') < 0 ? path : resolve(path.replace('\\', '/'));
@@ -74,6 +89,15 @@ public record MethodPath(String decoded, String encoded) {
             interpretations.add(withoutParameters(slashed));
         }
         return interpretations;
+    }
+
+    private Set<String> decodings() {
+        Set<String> decodings = new LinkedHashSet<>(List.of(decoded, normalize(encoded).decoded));
+        if (encoded.indexOf(';') >= 0) {
+            // Servers remove parameters before decoding, so an encoded slash in a parameter is no separator.
+            decodings.add(normalize(withoutParameters(encoded)).decoded);
+        }
+        return decodings;
     }
 
     private static String withoutParameters(String path) {
@@ -136,10 +160,19 @@ public record MethodPath(String decoded, String encoded) {
         return PercentEncoding.decodePath(path, StandardCharsets.UTF_8);
     }
 
-    private static void check(String decoded) {
+    /** The position of the first character that ends a path in a URL; the length if there is none. */
+    private static int endOf(String path) {
+        int end = 0;
+        while (end < path.length() && path.charAt(end) != '#' && path.charAt(end) != '?') {
+            end++;
+        }
+        return end;
+    }
+
+    private static void check(String decoded, boolean delimitersWereEncoded) {
         for (int i = 0; i < decoded.length(); i++) {
             char c = decoded.charAt(i);
-            if (c == '#' || c == '?' || c == 0) {
+            if (c == 0 || (!delimitersWereEncoded && (c == '#' || c == '?'))) {
                 throw new InvalidMethodException("method contains forbidden character: " + quote(decoded));
             } else if (c < 0x20 || c == 0x7f) {
                 int position = decoded.substring(0, i).getBytes(StandardCharsets.UTF_8).length;

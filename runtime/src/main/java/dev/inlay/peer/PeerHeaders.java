@@ -19,9 +19,13 @@ final class PeerHeaders {
      */
     static final String SENT_CONTENT_LENGTH = "Content-Length";
 
+    /** The path as the caller encoded it, where the message's method, which is decoded, does not tell. */
+    static final String ENCODED_METHOD = "inlay-encoded-method";
+
     private static final String CONTENT_LENGTH = "content-length";
 
-    private static final Set<String> READ_SEPARATELY = Set.of(CONTENT_TYPE, CONTENT_LENGTH, "destination-app-id");
+    private static final Set<String> READ_SEPARATELY =
+            Set.of(CONTENT_TYPE, CONTENT_LENGTH, ENCODED_METHOD, "destination-app-id");
 
     private PeerHeaders() {}
 
@@ -30,7 +34,10 @@ final class PeerHeaders {
         HopByHopHeaders hopByHop = HopByHopHeaders.of(headers.all("connection"));
         headers.forEach((name, values) -> {
             String lower = name.toLowerCase(Locale.ROOT);
-            if (!hopByHop.contains(lower) && !lower.equals("host") && !lower.equals(CONTENT_LENGTH)) {
+            if (!hopByHop.contains(lower)
+                    && !lower.equals("host")
+                    && !lower.equals(CONTENT_LENGTH)
+                    && !lower.equals(ENCODED_METHOD)) {
                 wire.accept(
                         name, ListStringValue.newBuilder().addAllValues(values).build());
             }

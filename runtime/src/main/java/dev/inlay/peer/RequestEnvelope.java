@@ -39,7 +39,13 @@ final class RequestEnvelope {
                             .addValues(Long.toString(length))
                             .build());
         }
-        Builder message = CommonMessages.of(request).setMethod(peerMethod(request));
+        String method = peerMethod(request);
+        if (request.plainMethod() == null && !isRecoverable(request.method(), method)) {
+            envelope.putMetadata(
+                    PeerHeaders.ENCODED_METHOD,
+                    ListStringValue.newBuilder().addValues(request.method()).build());
+        }
+        Builder message = CommonMessages.of(request).setMethod(method);
         if (body != null || !request.body().type().isEmpty()) {
             message.setData(CommonMessages.data(request.body(), body == null ? new byte[0] : body));
         }
@@ -59,6 +65,14 @@ final class RequestEnvelope {
         }
     }
 
+    /** Whether the callee gets the encoded path back from the decoded one, and accepts it. */
+    private static boolean isRecoverable(String encoded, String method) {
+        return encoded.indexOf('%') < 0
+                || (MethodPath.inRequestLine(method).equals(encoded)
+                        && method.indexOf('#') < 0
+                        && method.indexOf('?') < 0);
+    }
+
     /** Whether the message has all fields that are required in a first frame. */
     static boolean isComplete(InternalInvokeRequest envelope) {
         return envelope.hasMessage() && envelope.getMetadataCount() > 0;
@@ -71,13 +85,24 @@ final class RequestEnvelope {
         if (!message.getContentType().isEmpty()) {
             headers.set(PeerHeaders.CONTENT_TYPE, message.getContentType());
         }
+        String encoded = PeerHeaders.first(envelope.getMetadataMap(), PeerHeaders.ENCODED_METHOD);
+        boolean isEncoded = !encoded.isEmpty() && isEncodingOf(encoded, message.getMethod());
         return new InvokeRequest(
                 appId,
                 CommonMessages.verb(message.getHttpExtension()),
-                MethodPath.inRequestLine(message.getMethod()),
+                isEncoded ? encoded : MethodPath.inRequestLine(message.getMethod()),
                 message.getHttpExtension().getQuerystring(),
                 headers.build(),
                 body.withType(message.getData().getTypeUrl()),
-                message.getMethod());
+                isEncoded ? null : message.getMethod());
+    }
+
+    /** Dapr passes the headers of its application on, so the header may belong to another call. */
+    private static boolean isEncodingOf(String encoded, String method) {
+        try {
+            return MethodPath.of(encoded).toPeerFormat().equals(method);
+        } catch (InvalidMethodException e) {
+            return false;
+        }
     }
 }

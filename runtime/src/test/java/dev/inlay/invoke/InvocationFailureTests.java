@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** Errors of failed invocations. Texts and statuses are those of daprd. */
@@ -38,7 +39,7 @@ class InvocationFailureTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            a%23b   | invalid method: method contains forbidden character: "a#b"
+            a#b     | invalid method: method contains forbidden character: "a#b"
             a%00b   | invalid method: method contains forbidden character: "a\\x00b"
             a%0Ab   | invalid method: method contains control character at position 1: "a\\nb"
             """)
@@ -52,6 +53,32 @@ class InvocationFailureTests {
                     .hasMessage("failed to invoke, id: " + appId + ", err: rpc error: code = InvalidArgument desc = "
                             + problem);
             assertThat(failure.httpStatus()).isEqualTo(500);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "C%23",
+                "why%3F",
+                "50%25",
+                "50%2510",
+                "a%2520b",
+                "a%3Bb",
+                "a%2Fb",
+                "a%2fb%40c%2B",
+                "%61",
+                "%FF",
+                "a%20b"
+            })
+    void everyKindOfTargetReceivesThePathThatTheCallerWrote(String name) {
+        AppChannel pathAndHeader = request ->
+                ECHO.invoke(request.withQuery(String.join("", request.headers().all("inlay-encoded-method"))));
+        fixture.own = pathAndHeader;
+        fixture.serve("callee", AccessControl.none(), pathAndHeader);
+
+        for (String appId : new String[] {"self", "callee"}) {
+            assertThat(text(appId, "GET", "tags/" + name)).isEqualTo("GET /tags/" + name);
         }
     }
 

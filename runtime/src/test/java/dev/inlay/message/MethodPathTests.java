@@ -38,6 +38,8 @@ class MethodPathTests {
         "a%2fb ü, a/b ü, a%2fb%20%C3%BC",
         "a[b], a[b], a%5Bb%5D",
         "a%252Fb, a%2Fb, a%252Fb",
+        "C%23, C#, C%23",
+        "x/../why%3f, why?, why%3F",
         "a|b, a|b, a%7Cb"
     })
     void pathsAreDecodedAndResolved(String raw, String decoded, String encoded) {
@@ -63,8 +65,10 @@ class MethodPathTests {
     @CsvSource(delimiter = '|', textBlock = """
             orders/42       | orders/42
             admin;x/users;y | admin;x/users;y, admin/users
-            a;x%2Fy/b       | a;x/y/b, a/y/b, a/b
-            a%2Fb;c         | a/b;c, a/b
+            a;x%2Fy/b       | a;x/y/b, a/y/b, a/b, a;x%2Fy/b
+            a%2Fb;c         | a/b;c, a/b, a%2Fb;c, a%2Fb
+            a%3Fb/c         | a?b/c, a
+            a%2520b         | a%20b, a b
             a/b\\..\\c      | a/b\\..\\c, a/c
             a;x\\b          | a;x\\b, a, a;x/b, a/b
             """)
@@ -73,7 +77,7 @@ class MethodPathTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"%61dmin%2Fx, admin/x", "a/%2e%2e/b, b"})
+    @CsvSource({"%61dmin/x, admin/x", "a/%2e%2e/b, b"})
     void anEncodedSequenceFromOutsideOfAUrlHasBothInterpretations(String plain, String decoded) {
         assertThat(MethodPath.ofPlain(plain).interpretations()).containsExactlyInAnyOrder(plain, decoded);
     }
@@ -137,9 +141,7 @@ class MethodPathTests {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             a%00b   | method contains forbidden character: "a\\x00b"
             a#b     | method contains forbidden character: "a#b"
-            a%23b   | method contains forbidden character: "a#b"
             a?b     | method contains forbidden character: "a?b"
-            a%3fb   | method contains forbidden character: "a?b"
             a%0ab   | method contains control character at position 1: "a\\nb"
             ä%09b   | method contains control character at position 2: "ä\\tb"
             %7Fx    | method contains control character at position 0: "\\x7fx"
@@ -151,6 +153,31 @@ class MethodPathTests {
         assertThatExceptionOfType(InvalidMethodException.class)
                 .isThrownBy(() -> MethodPath.of(raw))
                 .withMessage("invalid method: " + problem);
+    }
+
+    @Test
+    void theMethodOfAnActorHasNoDelimiters() {
+        assertThatExceptionOfType(InvalidMethodException.class)
+                .isThrownBy(new InvokeRequest("app", "PUT", "a%3Fb")::actorMethod);
+    }
+
+    @Test
+    void anEncodedPathIsAlsoInterpretedAsDaprWouldDeliverIt() {
+        Random random = new Random(28);
+        String[] parts = {
+            "a", "%61", "%2561", "..", "%2e%2e", "%252e%252e", "/", "/", "%2f", "%252F", ";", "%3B", "%253B", "%5C"
+        };
+        for (int i = 0; i < 5_000; i++) {
+            StringBuilder raw = new StringBuilder("a");
+            random.ints(random.nextInt(8), 0, parts.length).forEach(part -> raw.append(parts[part]));
+            MethodPath path = MethodPath.of(MethodPath.of(raw.toString()).encoded());
+            MethodPath delivered = MethodPath.ofPlain(path.toPeerFormat());
+            assertThat(path.interpretations())
+                    .as("%s", raw)
+                    .contains(
+                            delivered.decoded(),
+                            MethodPath.of(delivered.encoded()).decoded());
+        }
     }
 
     @Test

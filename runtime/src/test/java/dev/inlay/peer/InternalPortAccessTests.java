@@ -12,6 +12,8 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internals.v1.InternalInvokeRequest;
+import dev.inlay.protocol.internals.v1.InternalInvokeResponse;
+import dev.inlay.protocol.internals.v1.ListStringValue;
 import dev.inlay.protocol.internals.v1.ServiceInvocationGrpc;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
@@ -91,7 +93,7 @@ class InternalPortAccessTests {
         AccessControl noAdmin = (caller, operation, verb) -> !operation.startsWith("admin");
         PeerAddress address = serve(noAdmin, PeerCredentials.plaintext());
 
-        for (String detour : List.of("public/..%2fadmin", "/admin", "%61dmin", "x/../admin/users")) {
+        for (String detour : List.of("public/..%2fadmin", "/admin", "%61dmin", "%2561dmin", "x/../admin/users")) {
             assertThatExceptionOfType(PeerException.class)
                     .as(detour)
                     .isThrownBy(() -> call(address, PeerCredentials.plaintext(), detour))
@@ -104,11 +106,43 @@ class InternalPortAccessTests {
     }
 
     @Test
+    void anEncodedDelimiterDoesNotHideADeniedPath() {
+        PeerAddress address =
+                serve((caller, operation, verb) -> !operation.equals("admin"), PeerCredentials.plaintext());
+
+        for (String detour : List.of("admin%3Fx", "admin%23", "admin%253Fx", "admin%3Bx", "x/%252e%252e/admin")) {
+            assertThatExceptionOfType(PeerException.class)
+                    .as(detour)
+                    .isThrownBy(() -> call(address, PeerCredentials.plaintext(), detour))
+                    .withMessageContaining("operation: admin verb");
+        }
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void anEncodedMethodThatBelongsToAnotherPathIsIgnored() {
+        PeerAddress address = serve(AccessControl.none(), PeerCredentials.plaintext());
+
+        InternalInvokeResponse response = ServiceInvocationGrpc.newBlockingStub(channel(address))
+                .callLocal(InternalInvokeRequest.newBuilder()
+                        .putMetadata(
+                                PeerHeaders.ENCODED_METHOD,
+                                ListStringValue.newBuilder()
+                                        .addValues("%61dmin")
+                                        .build())
+                        .setMessage(CommonProtos.InvokeRequest.newBuilder().setMethod("orders"))
+                        .build());
+
+        assertThat(response.getStatus().getCode()).isEqualTo(200);
+        assertThat(calls).singleElement().asString().endsWith(" /orders");
+    }
+
+    @Test
     void anInvalidPathIsRejectedBeforeTheApplicationIsCalled() {
         PeerAddress address = serve(AccessControl.none(), PeerCredentials.plaintext());
 
         assertThatExceptionOfType(PeerException.class)
-                .isThrownBy(() -> call(address, PeerCredentials.plaintext(), "a%23b"))
+                .isThrownBy(() -> call(address, PeerCredentials.plaintext(), "a#b"))
                 .withMessageContaining("invalid method: method contains forbidden character: \"a#b\"");
         assertThat(calls).isEmpty();
     }

@@ -74,6 +74,8 @@ class AccessControlBypassTests {
             "public/..%5Cadmin/users",
             "%61dmin/users",
             "%2561dmin/users",
+            "admin/users%3Fx",
+            "admin%23/users",
             "ADMIN/users",
             "public//../admin//users",
             "public/../admin/users/");

@@ -2,7 +2,6 @@ package dev.inlay.spring.serving;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
-import dev.inlay.app.HttpAppChannel;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeRequest;
@@ -68,7 +67,6 @@ public final class HandlerAppChannel implements AppChannel {
                     e));
         }
         return Mono.defer(() -> {
-            HttpAppChannel.checkEscapes(request, BASE_URI);
             HandlerRequest handlerRequest = new HandlerRequest(request, uri);
             return ApplicationCode.deliver(Mono.<InvokeResponse>create(sink -> handle(request, handlerRequest, sink)))
                     .flatMap(response -> failIfRequestBodyFailed(handlerRequest, response));

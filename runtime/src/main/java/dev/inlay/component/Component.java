@@ -22,7 +22,10 @@ public interface Component {
         return Mono.empty();
     }
 
-    /** Completes if the backing service responds. Used by health checks, so it should be cheap. */
+    /**
+     * Completes if the backing service can serve this component: it responds, and has not become read-only. Used by
+     * health checks, so it should be cheap.
+     */
     default Mono<Void> ping() {
         return Mono.empty();
     }

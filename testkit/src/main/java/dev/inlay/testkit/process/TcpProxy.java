@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TcpProxy implements Closeable {
 
     private final ServerSocket listener;
-    private final int target;
+    private volatile int target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private volatile boolean silent;
@@ -47,6 +47,11 @@ public final class TcpProxy implements Closeable {
     public void cut() {
         sockets.forEach(TcpProxy::close);
         sockets.clear();
+    }
+
+    /** Connects new clients to the server on this port. Connections that are open stay with their server. */
+    public void redirect(int port) {
+        target = port;
     }
 
     /** Lets the replies of the server get lost from now on; the connections stay open. */

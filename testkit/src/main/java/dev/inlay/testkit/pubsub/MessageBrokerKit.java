@@ -10,6 +10,8 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
+import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.component.FailoverCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,11 @@ public abstract class MessageBrokerKit implements ComponentRules {
     /** Whether the broker shows waiting messages without a delivery. */
     protected boolean canPeek() {
         return true;
+    }
+
+    /** A failover of the broker's backing service. Null if it has no replicas. */
+    protected @Nullable Failover plannedFailover() throws Exception {
+        return null;
     }
 
     @BeforeEach
@@ -232,6 +239,20 @@ public abstract class MessageBrokerKit implements ComponentRules {
         eventually(() -> assertThat(received).containsExactly("a", "b", "c"));
         eventually(
                 () -> assertThat(await(broker().countWaiting(topic, "later"))).isZero());
+    }
+
+    @Test
+    void a_broker_is_unhealthy_on_a_read_only_server_and_follows_the_failover() throws Exception {
+        Failover failover = plannedFailover();
+        assumeTrue(failover != null, "skipped: the broker's test has no failover");
+        List<String> received = new CopyOnWriteArrayList<>();
+        subscribe(topic, received);
+        publish(topic, "before");
+        BrokerMessage after = new BrokerMessage(topic, "after".getBytes(StandardCharsets.UTF_8), Map.of());
+
+        FailoverCheck.run(Objects.requireNonNull(failover), broker(), Mono.defer(() -> broker().publish(after)));
+
+        eventually(() -> assertThat(received).contains("before", "after"));
     }
 
     @Test

@@ -12,6 +12,8 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.component.FailoverCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -98,6 +100,18 @@ interface ConcurrencyRules extends StateRules {
             assertThat(valuesOf(witness)).as("the values after cut %d", round).hasSize(1);
         }
         underTest().awaitUsable(write("app||after", json("back")));
+        underTest().assertHolds("app||after", json("back"));
+    }
+
+    @Test
+    default void a_store_is_unhealthy_on_a_read_only_server_and_follows_the_failover() throws Exception {
+        Failover failover = underTest().plannedFailover();
+        StateStore store = underTest().store();
+        underTest().set("app||before", json("kept"));
+
+        FailoverCheck.run(failover, store, Mono.defer(() -> store.set(write("app||after", json("back")))));
+
+        underTest().assertHolds("app||before", json("kept"));
         underTest().assertHolds("app||after", json("back"));
     }
 

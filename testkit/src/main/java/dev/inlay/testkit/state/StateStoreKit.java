@@ -5,6 +5,7 @@ import dev.inlay.internal.compat.Renamed;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
+import dev.inlay.testkit.component.Failover;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,11 @@ public abstract class StateStoreKit
      * is no connection.
      */
     protected @Nullable Runnable connectionCut() {
+        return null;
+    }
+
+    /** A failover of the store's backing service. Null if it has no replicas. */
+    protected @Nullable Failover plannedFailover() throws Exception {
         return null;
     }
 

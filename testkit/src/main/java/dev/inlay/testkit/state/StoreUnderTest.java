@@ -16,6 +16,7 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.component.Failover;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +83,11 @@ public final class StoreUnderTest {
         return orSkip(kit.connectionCut(), "connection to break");
     }
 
+    /** Skips the running test if there is none. */
+    Failover plannedFailover() throws Exception {
+        return orSkip(kit.plannedFailover(), "failover");
+    }
+
     private static <T> T orSkip(@Nullable T optional, String what) {
         assumeTrue(optional != null, () -> "skipped: the store's test has no " + what);
         return Objects.requireNonNull(optional);
@@ -123,7 +129,8 @@ public final class StoreUnderTest {
         Calls.await(store.transact(List.of(operations)));
     }
 
-    @Nullable StoredValue get(String key) {
+    @Nullable
+    StoredValue get(String key) {
         return Calls.await(store.get(new StoreGet(key)));
     }
 

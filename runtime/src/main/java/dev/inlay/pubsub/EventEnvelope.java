@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,9 @@ final class EventEnvelope {
         EventEnvelope event = hasType(request.contentType(), CONTENT_TYPE)
                 ? new EventEnvelope(JsonText.fields(request.data()))
                 : wrapped(request, source);
+        if (MessageIds.isEmpty(event.fields.get("id"))) {
+            event.set("id", RandomIds.uuid());
+        }
         event.setDefault("time", second(now));
         event.setDefault(SOURCE, DEFAULT_SOURCE);
         event.setDefault(TYPE, DEFAULT_TYPE);
@@ -141,7 +145,7 @@ final class EventEnvelope {
 
     private static EventEnvelope ofRawPayload(BrokerMessage message, String pubsub) {
         EventEnvelope event = new EventEnvelope(new LinkedHashMap<>());
-        event.set("id", RandomIds.uuid());
+        event.set("id", Objects.requireNonNullElseGet(MessageIds.of(message), RandomIds::uuid));
         event.set("specversion", "1.0");
         event.set(DATA_CONTENT_TYPE, BINARY);
         event.set(SOURCE, DEFAULT_SOURCE);
@@ -280,7 +284,8 @@ final class EventEnvelope {
     }
 
     /** A field that is text; null if it is absent or something else. */
-    @Nullable String text(String name) {
+    @Nullable
+    String text(String name) {
         byte[] value = fields.get(name);
         return value != null && value[0] == '"' ? JsonText.text(value) : null;
     }
@@ -323,13 +328,22 @@ final class EventEnvelope {
             }
         });
         return new CloudEvent<>(
-                textOrEmpty("id"),
+                id(),
                 textOrEmpty(SOURCE),
                 textOrEmpty(TYPE),
                 time("time"),
                 text("subject"),
                 data(dataType, json),
                 extensions);
+    }
+
+    /** Empty if there is none. Some publishers use numbers. */
+    private String id() {
+        byte[] id = fields.get("id");
+        if (id == null || MessageIds.isEmpty(id)) {
+            return "";
+        }
+        return id[0] == '"' ? JsonText.text(id) : new String(id, StandardCharsets.UTF_8);
     }
 
     private @Nullable Object data(Type type, JsonCodec json) {

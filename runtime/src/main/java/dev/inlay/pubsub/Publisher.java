@@ -9,6 +9,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.message.RandomIds;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.Telemetry;
@@ -196,6 +197,7 @@ final class Publisher {
             }
             if (EventEnvelope.isRaw(metadata)) {
                 EventEnvelope.addTrace(trace, metadata);
+                metadata.computeIfAbsent(MessageIds.KEY, key -> RandomIds.uuid());
                 return raw;
             }
             Instant now = time.now();

@@ -36,6 +36,7 @@ import dev.inlay.peer.RemoteActors;
 import dev.inlay.peer.RemoteApps;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.Placements;
+import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.resiliency.ReplaceablePolicies;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
@@ -167,7 +168,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         options.maxBodySize()));
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
-        this.metadata = new DefaultMetadata(options.app(), version(), registry, this::resources, builder.appConnection);
+        this.metadata = new DefaultMetadata(
+                options.app(), version(), registry, this::resources, builder.appConnection, this::subscriptionErrors);
         this.proxy = new GrpcProxy(options.app(), () -> channel, transport, resolution, policies, builder.time);
     }
 
@@ -194,6 +196,12 @@ final class DefaultInlayRuntime implements InlayRuntime {
         RuntimePlan previous = plan;
         plan = next;
         return previous;
+    }
+
+    private List<String> subscriptionErrors() {
+        return blocks.findClient(RawPublishClient.class)
+                .map(RawPublishClient::subscriptionErrors)
+                .orElse(List.of());
     }
 
     private DefaultMetadata.Resources resources() {

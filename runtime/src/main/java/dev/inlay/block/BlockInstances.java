@@ -5,6 +5,7 @@ import dev.inlay.app.AppHealth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -47,12 +48,14 @@ public final class BlockInstances implements BlockClients {
 
     @Override
     public <T> T client(Class<T> type) {
-        return clients.stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .findFirst()
+        return findClient(type)
                 .orElseThrow(
                         () -> new IllegalArgumentException("no building block has a client of type " + type.getName()));
+    }
+
+    /** Empty if the runtime does not have the block. */
+    public <T> Optional<T> findClient(Class<T> type) {
+        return clients.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** The internal port is open. Must be called before the blocks start to call the application. */

@@ -17,7 +17,19 @@ public interface Condition {
         /** A {@link Long}. */
         INTEGER,
         /** A {@link Map} with names as keys and values of any type. */
-        FIELDS
+        FIELDS,
+        /** A JSON object as {@code byte[]}. Only the fields that the expression refers to are decoded. */
+        JSON
+    }
+
+    /** The fields that an expression refers to are too large to be decoded. */
+    final class TooLargeException extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1L;
+
+        TooLargeException(String message) {
+            super(message);
+        }
     }
 
     /**

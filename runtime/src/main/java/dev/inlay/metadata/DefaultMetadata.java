@@ -29,12 +29,14 @@ public final class DefaultMetadata implements MetadataClient {
     private static final int MAX_VALUE_LENGTH = 16 << 10;
 
     private static final String RUNTIME_VERSION = "daprRuntimeVersion";
+    private static final String SUBSCRIPTION_ERRORS = "subscriptionErrors";
 
     private final AppIdentity app;
     private final String version;
     private final ComponentLookup components;
     private final Supplier<Resources> resources;
     private final Supplier<RuntimeMetadata.@Nullable AppConnection> connection;
+    private final Supplier<List<String>> subscriptionErrors;
     private final Map<String, String> added = new ConcurrentHashMap<>();
 
     /**
@@ -56,6 +58,18 @@ public final class DefaultMetadata implements MetadataClient {
             ComponentLookup components,
             Supplier<Resources> resources,
             Supplier<RuntimeMetadata.@Nullable AppConnection> connection) {
+        this(app, version, components, resources, connection, List::of);
+    }
+
+    /** @param subscriptionErrors returns why subscriptions of the application are not in effect */
+    public DefaultMetadata(
+            AppIdentity app,
+            String version,
+            ComponentLookup components,
+            Supplier<Resources> resources,
+            Supplier<RuntimeMetadata.@Nullable AppConnection> connection,
+            Supplier<List<String>> subscriptionErrors) {
+        this.subscriptionErrors = subscriptionErrors;
         this.app = app;
         this.version = version;
         this.components = components;
@@ -67,6 +81,10 @@ public final class DefaultMetadata implements MetadataClient {
     public RuntimeMetadata get() {
         Map<String, String> extended = new TreeMap<>(added);
         extended.put(RUNTIME_VERSION, version);
+        List<String> errors = subscriptionErrors.get();
+        if (!errors.isEmpty()) {
+            extended.put(SUBSCRIPTION_ERRORS, String.join("\n", errors));
+        }
         Resources named = resources.get();
         return new RuntimeMetadata(
                 app.appId(),

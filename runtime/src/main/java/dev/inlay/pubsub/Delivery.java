@@ -29,10 +29,12 @@ final class Delivery implements MessageBroker.MessageHandler {
     private final BooleanSupplier isStopping;
     private final boolean isRaw;
     private final boolean dropsInvalid;
+    private final boolean skipsFailedRules;
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
      * @param dropsInvalid whether a message without a valid event is dropped. Otherwise it is delivered again, as by Dapr
+     * @param skipsFailedRules whether a rule that cannot be evaluated leaves the event to the next route
      */
     Delivery(
             Subscription subscription,
@@ -40,7 +42,8 @@ final class Delivery implements MessageBroker.MessageHandler {
             EventSender sender,
             DeadLetters deadLetters,
             BooleanSupplier isStopping,
-            boolean dropsInvalid) {
+            boolean dropsInvalid,
+            boolean skipsFailedRules) {
         this.subscription = subscription;
         this.rules = new RoutingRules(subscription.routes());
         this.context = context;
@@ -48,6 +51,7 @@ final class Delivery implements MessageBroker.MessageHandler {
         this.deadLetters = deadLetters;
         this.isStopping = isStopping;
         this.dropsInvalid = dropsInvalid;
+        this.skipsFailedRules = skipsFailedRules;
         this.isRaw = Boolean.parseBoolean(subscription.metadata().get(EventEnvelope.RAW_PAYLOAD));
     }
 
@@ -78,7 +82,7 @@ final class Delivery implements MessageBroker.MessageHandler {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }
-            path = rules.path(event::values);
+            path = rules.path(event::toJson, skipsFailedRules);
         } catch (CodecException | IllegalArgumentException invalid) {
             if (dropsInvalid) {
                 String reason = ErrorMessages.of(invalid)

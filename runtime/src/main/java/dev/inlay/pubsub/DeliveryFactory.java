@@ -41,7 +41,10 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
     private MessageHandler handler(Subscription subscription, EventSender sender, BooleanSupplier isStopping) {
         boolean isHandledHere = receiver instanceof AppReceiver application
                 && application.handlers().containsAll(subscription);
-        return new Delivery(subscription, context, sender, deadLetters(subscription), isStopping, isHandledHere);
+        boolean isOfMethods =
+                receiver instanceof AppReceiver methods && methods.handlers().isRegistered(subscription);
+        return new Delivery(
+                subscription, context, sender, deadLetters(subscription), isStopping, isHandledHere, isOfMethods);
     }
 
     DeadLetters deadLetters(Subscription subscription) {

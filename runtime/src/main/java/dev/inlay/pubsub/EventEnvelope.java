@@ -3,7 +3,6 @@ package dev.inlay.pubsub;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
-import dev.inlay.codec.TypeRef;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
 import dev.inlay.telemetry.TraceHeaders;
@@ -54,7 +53,6 @@ final class EventEnvelope {
     private static final Set<String> NAMED_ATTRIBUTES =
             Set.of("id", SOURCE, TYPE, "time", "subject", "data", "data_base64", "specversion");
 
-    private static final TypeRef<Map<String, Object>> DOCUMENT = new TypeRef<>() {};
     private static final JsonCodec JSON = JsonCodec.standard();
 
     private static volatile FormattedSecond latestSecond = FormattedSecond.of(Instant.EPOCH);
@@ -355,12 +353,6 @@ final class EventEnvelope {
         }
         boolean isJsonText = data[0] == '"' && hasType(textOrEmpty("datacontenttype"), "application/json");
         return type == String.class && !isJsonText ? new String(data, StandardCharsets.UTF_8) : json.decode(data, type);
-    }
-
-    /** All fields as maps, lists and plain values, for routing rules. */
-    Map<String, Object> values() {
-        Map<String, Object> values = JSON.decode(toJson(), DOCUMENT.type());
-        return values == null ? Map.of() : values;
     }
 
     byte[] toJson() {

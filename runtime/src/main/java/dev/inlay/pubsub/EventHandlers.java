@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,13 +23,20 @@ final class EventHandlers {
 
     private final JsonCodec json;
     private final Map<String, EventHandler> byPath = new ConcurrentHashMap<>();
+    private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
 
     EventHandlers(JsonCodec json) {
         this.json = json;
     }
 
-    void add(Map<String, EventHandler> handlers) {
+    void add(Subscription subscription, Map<String, EventHandler> handlers) {
+        subscriptions.add(subscription);
         byPath.putAll(handlers);
+    }
+
+    /** Whether a subscription is one of this process, even if its events go to the application's endpoints. */
+    boolean isRegistered(Subscription subscription) {
+        return subscriptions.contains(subscription);
     }
 
     boolean contains(String path) {

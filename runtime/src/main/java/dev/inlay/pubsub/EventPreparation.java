@@ -2,6 +2,7 @@ package dev.inlay.pubsub;
 
 import dev.inlay.annotation.InternalApi;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /** Prepares events that are stored first and published later, with {@link RawPublishClient}. Thread-safe. */
@@ -15,6 +16,11 @@ public interface EventPreparation {
      * @return fails as {@link PublishClient} does, except for the errors of the broker
      */
     Mono<PublishRequest> prepare(PublishRequest request);
+
+    /** Publishes a prepared event as part of the trace in which it was prepared, possibly by another process. */
+    default Mono<Void> inTraceOf(PublishRequest prepared, Supplier<Mono<Void>> publication) {
+        return Mono.defer(publication);
+    }
 
     /** A client for values, whose events go to this function. */
     PublishClient withPublisher(Function<PublishRequest, Mono<Void>> publisher);

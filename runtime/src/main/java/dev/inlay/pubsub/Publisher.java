@@ -90,7 +90,6 @@ final class Publisher {
     /** See {@link EventPreparation#prepare}. */
     Mono<PublishRequest> prepare(PublishRequest request) {
         return traceOf(request).map(trace -> {
-            check(request.pubsub(), request.topic(), request.metadata());
             checkScopes(request.topic(), brokers.find(request.pubsub()).context());
             BrokerMessage message = message(request, trace, false);
             Map<String, String> metadata = message.metadata();

@@ -8,12 +8,14 @@ import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.ComponentObservation.Metric;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -53,6 +55,18 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
             new Metric("pubsub_ingress_bulk_event", "topic", List.of("process_status"), DeliveryStatus::firstLabel),
             "The result of one of several events that were delivered with one call; the operation is the topic.");
 
+    private static final ComponentObservation PREPARATION = new ComponentObservation(
+            "outbox",
+            "inlay.outbox.prepare",
+            new Metric("outbox_prepare", "topic"),
+            "The preparation of an event for an outbox, which gives it its trace; the operation is the topic.");
+
+    private static final ComponentObservation RELAY = new ComponentObservation(
+            "outbox",
+            "inlay.outbox.relay",
+            new Metric("outbox_relay", "topic"),
+            "The way of an event from an outbox to the broker, in the trace of its publisher; the operation is the topic.");
+
     /** @param failures the errors by event */
     private static List<String> batchOutcome(@Nullable Object failures, @Nullable Throwable error) {
         return List.of(Boolean.toString(failures instanceof Map<?, ?> some && some.isEmpty()));
@@ -76,7 +90,7 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
 
     @Override
     public List<ComponentObservation> observations() {
-        return List.of(PUBLISHING, BATCH_PUBLISHING, DELIVERY, BATCH_DELIVERY, BATCHED_EVENT);
+        return List.of(PUBLISHING, BATCH_PUBLISHING, DELIVERY, BATCH_DELIVERY, BATCHED_EVENT, PREPARATION, RELAY);
     }
 
     @Override
@@ -112,7 +126,25 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
 
         @Override
         public Mono<PublishRequest> prepare(PublishRequest request) {
-            return publisher.prepare(request);
+            // As for an event that is published at once, the observation finds the trace, also that of the thread.
+            return Mono.defer(() -> {
+                publisher.check(request.pubsub(), request.topic(), request.metadata());
+                return context.telemetry()
+                        .observeComponent(
+                                PREPARATION, request.pubsub(), request.topic(), () -> publisher.prepare(request));
+            });
+        }
+
+        @Override
+        public Mono<Void> inTraceOf(PublishRequest prepared, Supplier<Mono<Void>> publication) {
+            return Mono.defer(() -> {
+                MessageHeaders trace = PreparedEvents.trace(prepared);
+                return trace.contains(EventEnvelope.TRACE_PARENT)
+                        ? context.telemetry()
+                                .observeInbound(
+                                        RELAY, prepared.pubsub(), prepared.topic(), trace, any -> publication.get())
+                        : publication.get();
+            });
         }
 
         @Override
@@ -152,6 +184,11 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
         @Override
         public List<Subscription> subscriptions() {
             return all.all();
+        }
+
+        @Override
+        public List<String> subscriptionErrors() {
+            return all.problems();
         }
     }
 

@@ -51,4 +51,9 @@ public interface RawPublishClient {
 
     /** The subscriptions of the application. */
     List<Subscription> subscriptions();
+
+    /** Why subscriptions that the application lists are not in effect; empty if all are. */
+    default List<String> subscriptionErrors() {
+        return List.of();
+    }
 }

@@ -26,17 +26,21 @@ final class RoutingRules {
      * @throws IllegalArgumentException if it is invalid or its result cannot be a boolean
      */
     static Condition parse(String expression) {
-        return Condition.parse(expression, Map.of("event", Condition.Type.FIELDS), "event.type == \"a\"");
+        return Condition.parse(expression, Map.of("event", Condition.Type.JSON), "event.type == \"a\"");
     }
 
     /**
      * The path of the first route that matches; null if none does.
      *
-     * @param event gives the fields of the event; called at most once
-     * @throws IllegalArgumentException if an expression cannot be evaluated, as over a field that the event does not have
+     * @param event gives the event as JSON; called at most once
+     * @param skipsFailures whether the next route is tried if an expression cannot be evaluated, as over a field that the event does
+     *     not have. Dapr does not do that
+     * @throws IllegalArgumentException if an expression cannot be evaluated, and no other route takes the event
      */
-    @Nullable String path(Supplier<Map<String, Object>> event) {
+    @Nullable
+    String path(Supplier<byte[]> event, boolean skipsFailures) {
         Map<String, Object> variables = null;
+        IllegalArgumentException failure = null;
         for (Rule rule : rules) {
             if (rule.condition() == null) {
                 return rule.route().path();
@@ -47,9 +51,15 @@ final class RoutingRules {
                     return rule.route().path();
                 }
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
+                failure = new IllegalArgumentException(
                         "routing rule '" + rule.route().match() + "': " + e.getMessage(), e);
+                if (!skipsFailures || e instanceof Condition.TooLargeException) {
+                    throw failure;
+                }
             }
+        }
+        if (failure != null) {
+            throw failure;
         }
         return null;
     }

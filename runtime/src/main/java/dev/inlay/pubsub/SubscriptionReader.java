@@ -39,7 +39,7 @@ final class SubscriptionReader {
     }
 
     /**
-     * Reads the subscriptions of an application.
+     * Reads the subscriptions of an application, and leaves out the invalid ones.
      *
      * @param needsPath whether a subscription without any path is ignored; applications that speak gRPC need none
      * @param faults what is wrong is added here
@@ -49,6 +49,7 @@ final class SubscriptionReader {
                 ResourceSource.of("the application's /dapr/subscribe"), Map.of("subscriptions", document), faults);
         List<Subscription> subscriptions = new ArrayList<>();
         for (ManifestFields item : body.items("subscriptions")) {
+            int known = faults.size();
             List<Subscription.Route> routes = new ArrayList<>(routes(item.child("routes")));
             String route = item.text("route");
             if (!route.isEmpty()
@@ -58,8 +59,13 @@ final class SubscriptionReader {
             if (routes.isEmpty() && !needsPath) {
                 routes.add(new Subscription.Route("", ""));
             }
-            if (!routes.isEmpty()) {
-                subscriptions.add(subscription(item, routes, Subscription.Type.PROGRAMMATIC));
+            Subscription read = routes.isEmpty() ? null : subscription(item, routes, Subscription.Type.PROGRAMMATIC);
+            if (faults.size() > known) {
+                String name = " [topic '" + item.values().get("topic") + "']";
+                faults.subList(known, faults.size())
+                        .replaceAll(fault -> new Fault(fault.source(), fault.field(), fault.problem() + name));
+            } else if (read != null) {
+                subscriptions.add(read);
             }
         }
         return subscriptions;

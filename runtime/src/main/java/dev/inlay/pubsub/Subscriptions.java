@@ -6,7 +6,6 @@ import dev.inlay.app.TopicCallbacks;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.Fault;
-import dev.inlay.component.InvalidManifestException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
@@ -65,6 +64,7 @@ final class Subscriptions implements TopicRegistry {
 
     private final Sinks.Empty<Void> ended = Sinks.empty();
     private boolean isStarted;
+    private volatile List<String> problems = List.of();
 
     /** Counts starts and stops, so that the end of a start has no effect after a stop. */
     private int changes;
@@ -86,7 +86,7 @@ final class Subscriptions implements TopicRegistry {
     public synchronized void register(Subscription subscription, Map<String, EventHandler> added) {
         new RoutingRules(subscription.routes());
         registered.add(subscription);
-        handlers.add(added);
+        handlers.add(subscription, added);
     }
 
     @Override
@@ -104,6 +104,11 @@ final class Subscriptions implements TopicRegistry {
                 .handlers(subscription, () -> false, Mono.never())
                 .apply(subscription)
                 .handle(publisher.message(request, MessageHeaders.empty(), false));
+    }
+
+    /** Why subscriptions that the application lists are not in effect. */
+    List<String> problems() {
+        return problems;
     }
 
     /** All subscriptions, including those of streams. */
@@ -284,6 +289,7 @@ final class Subscriptions implements TopicRegistry {
             return question(application)
                     .onErrorResume(error -> {
                         LOG.error("The subscriptions of the application are unknown: {}", ErrorMessages.of(error));
+                        problems = List.of("the application's /dapr/subscribe: " + ErrorMessages.of(error));
                         return Mono.just(List.of());
                     })
                     .doOnNext(read -> {
@@ -318,7 +324,7 @@ final class Subscriptions implements TopicRegistry {
                 .build();
         return retried(application.invoke(new InvokeRequest(
                         context.app().appId(), "GET", "dapr/subscribe", "", headers, MessageBody.empty())))
-                .flatMap(Subscriptions::read);
+                .flatMap(this::read);
     }
 
     /** Repeats calls without a response. An invalid response, such as a login page, would be the same again. */
@@ -329,7 +335,7 @@ final class Subscriptions implements TopicRegistry {
     }
 
     /** Most applications have no list: they respond with status 404, or with the login or another page for all paths. */
-    private static Mono<List<Subscription>> read(InvokeResponse response) {
+    private Mono<List<Subscription>> read(InvokeResponse response) {
         int status = response.status();
         boolean isPage =
                 String.valueOf(response.headers().first("content-type")).startsWith("text/html");
@@ -350,12 +356,12 @@ final class Subscriptions implements TopicRegistry {
         });
     }
 
-    private static List<Subscription> read(List<Object> document, boolean needsPath) {
+    private List<Subscription> read(List<Object> document, boolean needsPath) {
         List<Fault> faults = new ArrayList<>();
         List<Subscription> subscriptions = SubscriptionReader.read(document, needsPath, faults);
-        if (!faults.isEmpty()) {
-            throw new InvalidManifestException(faults);
-        }
+        faults.forEach(
+                fault -> LOG.error("A subscription of the application is invalid and gets no events: {}", fault));
+        problems = faults.stream().map(Fault::toString).toList();
         return subscriptions;
     }
 }

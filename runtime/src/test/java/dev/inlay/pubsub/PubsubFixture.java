@@ -16,6 +16,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.telemetry.Telemetry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,6 +71,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     volatile boolean cancelled;
     volatile String full = "";
     volatile int status = 200;
+    Telemetry telemetry = Telemetry.none();
 
     /** Of the response with the list of subscriptions. */
     volatile int listStatus = 200;
@@ -101,6 +103,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
         InlayRuntime started = InlayRuntimes.builder(
                         RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
                 .factories(List.of(this))
+                .telemetry(telemetry)
                 .hotReload(new NoReloadListener(), Duration.ofMillis(100))
                 .build();
         runtime = started;

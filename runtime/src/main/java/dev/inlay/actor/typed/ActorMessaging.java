@@ -44,7 +44,8 @@ record ActorMessaging(Function<Class<?>, Object> clients) {
     /** Sends what one of these clients has given to a turn. */
     Mono<Void> send(PublishRequest message) {
         return Mono.defer(() -> client(JobChanges.class)
-                .orElse(client(RawPublishClient.class)::publish)
+                .orElse(event -> client(EventPreparation.class)
+                        .inTraceOf(event, () -> client(RawPublishClient.class).publish(event)))
                 .apply(message));
     }
 }

@@ -57,7 +57,8 @@ public final class Outbox implements DatabaseService {
             Function<PublishRequest, Mono<Void>> sender,
             TimeSource time) {
         this.relays = databases.stream()
-                .map(database -> new OutboxRelay(database, settings, sender, time))
+                .map(database -> new OutboxRelay(
+                        database, settings, event -> events.inTraceOf(event, () -> sender.apply(event)), time))
                 .toList();
         this.events = events;
         this.broker = broker;

@@ -1,14 +1,19 @@
 package dev.inlay.component.kafka;
 
 import dev.inlay.pubsub.BrokerMessage;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -21,8 +26,24 @@ final class RecordFormat {
     private static final String PARTITION = "partitionNumber";
     private static final String SCHEMA = "valueSchemaType";
 
+    private static final String RECEIVED_KEY = "__key";
+
+    /**
+     * Names the values that were escaped when they were received, as those that are no UTF-8 text. A dead letter is published with
+     * this metadata, and gets the original bytes back.
+     */
+    private static final String ESCAPED = "__escaped";
+
+    private static final String CONTENT_TYPE = "content-type";
+
+    /** A record with this header is a CloudEvent in binary mode. */
+    private static final String SPEC_VERSION = "ce_specversion";
+
     /** Dapr's form of a record without value, which deletes the key from a compacted topic. */
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+
+    /** What decoding makes of bytes that are no UTF-8. */
+    private static final int REPLACEMENT = 0xfffd;
 
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
@@ -42,15 +63,18 @@ final class RecordFormat {
     /** @throws IllegalArgumentException if the metadata ask for something that is not possible */
     ProducerRecord<byte[], byte[]> write(BrokerMessage message, int partitions) {
         checkSchema(message.metadata());
-        List<Header> headers = new ArrayList<>(message.metadata().size());
-        message.metadata().forEach((name, value) -> {
-            if (isIncluded(name)) {
-                headers.add(new RecordHeader(name, value.getBytes(StandardCharsets.UTF_8)));
+        Map<String, String> metadata = message.metadata();
+        Set<String> escaped = escapedNames(metadata);
+        List<Header> headers = new ArrayList<>(metadata.size());
+        metadata.forEach((name, value) -> {
+            if (isIncluded(name) && !name.equals(ESCAPED)) {
+                headers.add(new RecordHeader(name, bytes(value, escaped.contains(name))));
             }
         });
         String text = message.key();
-        byte[] key = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
-        byte[] value = Arrays.equals(message.data(), NULL) ? null : message.data();
+        String keyName = metadata.containsKey(BrokerMessage.KEY) ? BrokerMessage.KEY : RECEIVED_KEY;
+        byte[] key = text == null ? null : bytes(text, escaped.contains(keyName));
+        byte[] value = Arrays.equals(message.data(), NULL) && !hasOtherDataThanJson(metadata) ? null : message.data();
         Integer partition = partition(message.metadata().get(PARTITION), key, partitions);
         return new ProducerRecord<>(message.topic(), partition, key, value, headers);
     }
@@ -91,33 +115,81 @@ final class RecordFormat {
 
     BrokerMessage read(ConsumerRecord<byte[], byte[]> record) {
         Map<String, String> metadata = new HashMap<>();
+        Set<String> escaped = new TreeSet<>();
         if (record.key() != null) {
-            metadata.put("__key", text(record.key()));
+            put(RECEIVED_KEY, record.key(), escapesValues, metadata, escaped);
         }
         metadata.put("__offset", Long.toString(record.offset()));
         metadata.put("__topic", record.topic());
         metadata.put("__timestamp", Long.toString(record.timestamp()));
         metadata.put("__partition", Integer.toString(record.partition()));
+        // The runtime makes the event from these headers, so they are not escaped for the subscriber.
+        boolean hasAttributes = escapesValues && record.headers().lastHeader(SPEC_VERSION) != null;
         for (Header header : record.headers()) {
+            String name = header.key();
             // A dead letter is published with the metadata of its message, and its topic may have fewer partitions.
-            if (isIncluded(header.key()) && !header.key().equals(PARTITION)) {
-                metadata.put(header.key(), header.value() == null ? "" : text(header.value()));
+            if (isIncluded(name) && !name.equals(PARTITION) && !name.equals(ESCAPED)) {
+                boolean isAttribute = hasAttributes && (name.startsWith("ce_") || name.equals(CONTENT_TYPE));
+                byte[] value = header.value() == null ? new byte[0] : header.value();
+                put(name, value, escapesValues && !isAttribute, metadata, escaped);
             }
         }
-        return new BrokerMessage(record.topic(), record.value() == null ? NULL : record.value(), metadata);
+        if (!escaped.isEmpty()) {
+            metadata.put(
+                    ESCAPED,
+                    escaped.stream().map(name -> escape(bytes(name, false))).collect(Collectors.joining(",")));
+        }
+        byte[] data = record.value() != null ? record.value() : hasOtherDataThanJson(metadata) ? new byte[0] : NULL;
+        return new BrokerMessage(record.topic(), data, metadata);
+    }
+
+    /** Whether it is a CloudEvent in binary mode for which {@code null} would be four bytes of data. */
+    private static boolean hasOtherDataThanJson(Map<String, String> metadata) {
+        return metadata.containsKey(SPEC_VERSION)
+                && !metadata.getOrDefault(CONTENT_TYPE, "json")
+                        .toLowerCase(Locale.ROOT)
+                        .contains("json");
     }
 
     private boolean isIncluded(String name) {
         return excluded == null || !excluded.matcher(name).find();
     }
 
-    private String text(byte[] bytes) {
+    private static void put(
+            String name, byte[] bytes, boolean escapes, Map<String, String> metadata, Set<String> escaped) {
         String text = new String(bytes, StandardCharsets.UTF_8);
-        return escapesValues
-                // Go escapes other characters than Java.
-                ? URLEncoder.encode(text, StandardCharsets.UTF_8)
-                        .replace("*", "%2A")
-                        .replace("%7E", "~")
-                : text;
+        boolean isBinary = text.indexOf(REPLACEMENT) >= 0 && !Arrays.equals(bytes(text, false), bytes);
+        String value = escapes || isBinary ? escape(bytes) : text;
+        metadata.put(name, value);
+        if (value.equals(text)) {
+            escaped.remove(name);
+        } else {
+            escaped.add(name);
+        }
+    }
+
+    private static Set<String> escapedNames(Map<String, String> metadata) {
+        String names = metadata.get(ESCAPED);
+        return names == null
+                ? Set.of()
+                : Arrays.stream(names.split(",", -1))
+                        .map(name -> new String(bytes(name, true), StandardCharsets.UTF_8))
+                        .collect(Collectors.toSet());
+    }
+
+    /** As in the query of a URL, byte by byte. */
+    private static String escape(byte[] bytes) {
+        // Go escapes other characters than Java.
+        return URLEncoder.encode(new String(bytes, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
+                .replace("*", "%2A")
+                .replace("%7E", "~");
+    }
+
+    private static byte[] bytes(String text, boolean isEscaped) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return isEscaped
+                ? URLDecoder.decode(new String(bytes, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
+                        .getBytes(StandardCharsets.ISO_8859_1)
+                : bytes;
     }
 }

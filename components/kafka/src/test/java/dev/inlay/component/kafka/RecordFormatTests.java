@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.pubsub.BrokerMessage;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -79,6 +80,34 @@ class RecordFormatTests {
                         .metadata())
                 .containsEntry("__key", "customer+7")
                 .containsEntry("tenant", "north+%26+south%2A~");
+    }
+
+    @Test
+    void a_message_that_is_published_again_has_the_bytes_of_its_headers_and_of_its_key() {
+        RecordHeaders headers = new RecordHeaders();
+        headers.add("a,b", new byte[] {8, (byte) 0x96, '+'}).add("text", bytes("50% + 日本"));
+
+        for (RecordFormat format : List.of(FORMAT, new RecordFormat(true, null))) {
+            BrokerMessage message = format.read(received(bytes("{}"), headers));
+            ProducerRecord<byte[], byte[]> again = format.write(message, 1);
+
+            assertThat(message.metadata()).containsEntry("a,b", "%08%96%2B");
+            assertThat(again.key()).isEqualTo(bytes("customer 7"));
+            assertThat(again.headers()).containsAll(headers);
+            assertThat(again.headers().lastHeader("__escaped")).isNull();
+        }
+    }
+
+    @Test
+    void a_binary_mode_event_keeps_its_attributes_and_its_data() {
+        Map<String, String> attributes =
+                Map.of("ce_specversion", "1.0", "ce_source", "/a b", "content-type", "text/plain");
+        ProducerRecord<byte[], byte[]> record = FORMAT.write(message("null", attributes), 1);
+        BrokerMessage tombstone = new RecordFormat(true, null).read(received(null, record.headers()));
+
+        assertThat(record.value()).isEqualTo(bytes("null"));
+        assertThat(tombstone.metadata()).containsAllEntriesOf(attributes);
+        assertThat(tombstone.data()).isEmpty();
     }
 
     @Test

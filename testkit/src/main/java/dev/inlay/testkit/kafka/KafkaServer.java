@@ -74,8 +74,32 @@ public final class KafkaServer implements AutoCloseable {
                 broker.session.timeout.ms=2000
                 """.formatted(port, controller, secure, folder.resolve("log"), proxy == 0 ? secure : proxy);
         // Of two lines with the same name, the last one counts.
-        Path properties =
-                Files.writeString(folder.resolve("server.properties"), standard + String.join("\n", settings) + "\n");
+        return format(folder, port, secure, standard + String.join("\n", settings) + "\n");
+    }
+
+    /**
+     * Starts a second broker of the same cluster, with the id 2. This one stays the controller.
+     *
+     * @param folder an empty folder
+     */
+    public KafkaServer addBroker(Path folder) throws IOException {
+        int other = FreePorts.find();
+        int secure = FreePorts.find();
+        return format(
+                folder,
+                other,
+                secure,
+                Files.readString(properties) + """
+                process.roles=broker
+                node.id=2
+                listeners=PLAINTEXT://127.0.0.1:%1$d,SECURE://127.0.0.1:%2$d
+                advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,SECURE://127.0.0.1:%2$d
+                log.dirs=%3$s
+                """.formatted(other, secure, folder.resolve("log")));
+    }
+
+    private static KafkaServer format(Path folder, int port, int secure, String settings) throws IOException {
+        Path properties = Files.writeString(folder.resolve("server.properties"), settings);
         run("kafka.tools.StorageTool", properties, "format", "--cluster-id", CLUSTER, "--config", properties.toString())
                 .handle()
                 .onExit()
@@ -134,6 +158,12 @@ public final class KafkaServer implements AutoCloseable {
     public void kill() {
         process.handle().destroyForcibly();
         process.close();
+    }
+
+    /** Shuts the broker down as an operator does: it hands over its partitions first. */
+    public void stop() {
+        process.handle().destroy();
+        process.handle().onExit().join();
     }
 
     /** Starts the broker again, on the same port and with the same data, and waits until it answers. */

@@ -22,12 +22,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ConsumerGroupListing;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -97,6 +103,57 @@ class KafkaGroupTests {
         assertThat(received).noneMatch(text -> text.startsWith("old"));
     }
 
+    /** Dapr commits only in the partitions where it has handled a message. */
+    @Test
+    void a_group_that_is_taken_over_gets_what_it_is_owed_and_nothing_from_before_it_began() throws Exception {
+        MessageBroker broker = open(TimeSource.system());
+        try (Admin admin = admin()) {
+            admin.createTopics(List.of(new NewTopic("taken", PARTITIONS, (short) 1)))
+                    .all()
+                    .get();
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                produce("taken", "old", partition, Duration.ofHours(3));
+            }
+            produce("taken", "handled", 0, Duration.ofHours(2));
+            admin.alterConsumerGroupOffsets("dapr", Map.of(new TopicPartition("taken", 0), new OffsetAndMetadata(2)))
+                    .all()
+                    .get();
+        }
+        produce("taken", "owed", 0, Duration.ofHours(1));
+        produce("taken", "owed", 1, Duration.ofHours(1));
+        assertThat(await(broker.countWaiting("taken", "dapr"))).isEqualTo(2);
+
+        List<String> received = new CopyOnWriteArrayList<>();
+        subscribe(broker, "taken", "dapr", received);
+        await(broker.publish(message("taken", "new", 1)));
+        await(broker.publish(message("taken", "new", 2)));
+        await(broker.publish(message("taken", "new", 3)));
+
+        eventually(() -> assertThat(received).containsExactlyInAnyOrder("owed 0", "owed 1", "new 1", "new 2", "new 3"));
+    }
+
+    @Test
+    void a_group_gets_all_messages_of_a_partition_that_was_added_whatever_their_timestamps() throws Exception {
+        MessageBroker broker = open(TimeSource.system());
+        List<String> received = new CopyOnWriteArrayList<>();
+        subscribe(broker, "grown", "growing", received);
+        eventually(() -> {
+            await(broker.publish(message("grown", "first", 0)));
+            assertThat(received).isNotEmpty();
+        });
+        await(broker.close());
+        try (Admin admin = admin()) {
+            admin.createPartitions(Map.of("grown", NewPartitions.increaseTo(PARTITIONS + 1)))
+                    .all()
+                    .get();
+        }
+        produce("grown", "added", PARTITIONS, Duration.ofHours(1));
+
+        subscribe(open(TimeSource.system()), "grown", "growing", received);
+
+        eventually(() -> assertThat(received).contains("added 4"));
+    }
+
     @Test
     void dead_letters_are_kept_while_those_of_another_topic_are_taken() {
         MessageBroker broker = open(TimeSource.system());
@@ -119,7 +176,7 @@ class KafkaGroupTests {
         MessageBroker broker = open(TimeSource.of(clock));
         await(broker.createGroup("unread", DEAD_LETTER_GROUP));
         await(broker.publish(message("unread", "1", 0)));
-        try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, server.address()))) {
+        try (Admin admin = admin()) {
             String group = admin.listConsumerGroups().all().get().stream()
                     .map(ConsumerGroupListing::groupId)
                     .filter(id -> id.endsWith("unread"))
@@ -136,9 +193,22 @@ class KafkaGroupTests {
                             .partitionsToOffsetAndMetadata()
                             .get()
                             .get(partition))
-                    .isEqualTo(new OffsetAndMetadata(0)));
+                    .matches(offset -> offset.offset() == 0 && offset.metadata().startsWith("inlay ")));
         }
         assertThat(await(broker.countWaiting("unread", DEAD_LETTER_GROUP))).isEqualTo(1);
+    }
+
+    private static Admin admin() {
+        return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, server.address()));
+    }
+
+    private static void produce(String topic, String text, int partition, Duration age) throws Exception {
+        long timestamp = TimeSource.system().now().minus(age).toEpochMilli();
+        try (Producer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", server.address()), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, partition, timestamp, "key", text))
+                    .get();
+        }
     }
 
     private MessageBroker open(TimeSource time) {

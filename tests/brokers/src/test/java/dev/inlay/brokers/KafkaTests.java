@@ -17,8 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
@@ -161,6 +168,91 @@ class KafkaTests {
         publish(broker, "away", 10, 20);
         eventually(() -> assertThat(received).contains("meanwhile", "19"));
         assertThat(subscription.isDisposed()).isFalse();
+    }
+
+    @Test
+    void a_graceful_restart_loses_nothing_and_health_is_down_meanwhile() {
+        MessageBroker broker = open(Map.of());
+        MessageBroker probed = open(Map.of("readTimeout", "2s"));
+        try (SteadyFlow flow = new SteadyFlow(broker, "restart")) {
+            flow.awaitService();
+
+            kafka().stop();
+            Throwable health = failureOf(probed.ping());
+            kafka().restart();
+
+            flow.awaitService();
+            assertThat(health).hasMessageContaining(kafka().address());
+            eventually(() -> assertThat(await(probed.ping().thenReturn(true).onErrorReturn(false)))
+                    .isTrue());
+            flow.assertNothingLost();
+        }
+    }
+
+    @Test
+    void a_change_of_leader_loses_nothing(@TempDir Path folder) throws Exception {
+        MessageBroker broker = open(Map.of());
+        // The topic of the offsets is created now, on the broker that stays.
+        await(broker.createGroup("before", "shop"));
+        try (KafkaServer leader = kafka().addBroker(folder);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", kafka().address()))) {
+            eventually(() -> assertThat(admin.describeCluster().nodes().get()).hasSize(2));
+            admin.createTopics(List.of(new NewTopic("leader", Map.of(0, List.of(2, 1), 1, List.of(2, 1)))))
+                    .all()
+                    .get();
+            try (SteadyFlow flow = new SteadyFlow(broker, "leader")) {
+                flow.awaitService();
+
+                leader.stop();
+
+                flow.awaitService();
+                await(broker.ping());
+                flow.assertNothingLost();
+            }
+        }
+    }
+
+    /** A subscriber, and a publisher that sends the next number when the last one is confirmed or has failed. */
+    private static final class SteadyFlow implements AutoCloseable {
+
+        private final Queue<String> confirmed = new ConcurrentLinkedQueue<>();
+        private final Set<String> received = ConcurrentHashMap.newKeySet();
+        private final AtomicInteger numbers = new AtomicInteger();
+        private final Disposable subscription;
+        private final Disposable publishing;
+
+        SteadyFlow(MessageBroker broker, String topic) {
+            await(broker.createGroup(topic, "shop"));
+            subscription = subscribe(
+                    broker, topic, Mono.never(), message -> Mono.fromRunnable(() -> received.add(text(message))));
+            publishing = Mono.fromSupplier(() -> Integer.toString(numbers.incrementAndGet()))
+                    .flatMap(number -> broker.publish(message(topic, number, number))
+                            .doOnSuccess(done -> confirmed.add(number))
+                            .onErrorComplete())
+                    .repeat()
+                    .subscribe();
+        }
+
+        /** Waits for numbers that are published from now on. */
+        void awaitService() {
+            int last = numbers.get();
+            eventually(() -> assertThat(received.stream()
+                            .filter(number -> Integer.parseInt(number) > last)
+                            .count())
+                    .isGreaterThan(KEYS));
+        }
+
+        void assertNothingLost() {
+            publishing.dispose();
+            eventually(() -> assertThat(confirmed.stream().filter(number -> !received.contains(number)))
+                    .isEmpty());
+        }
+
+        @Override
+        public void close() {
+            publishing.dispose();
+            subscription.dispose();
+        }
     }
 
     @Test

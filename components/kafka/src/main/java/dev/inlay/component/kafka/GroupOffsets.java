@@ -2,6 +2,7 @@ package dev.inlay.component.kafka;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -16,18 +18,18 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
-import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the offsets of consumer groups. Methods block. Thread-safe. */
 final class GroupOffsets {
 
     private final Admin admin;
-    private final boolean startsWithOldest;
+    private final KafkaSettings settings;
+    private final WaitingMessages records;
 
-    /** @param startsWithOldest whether new groups get the messages that are there already */
-    GroupOffsets(Admin admin, boolean startsWithOldest) {
+    GroupOffsets(Admin admin, KafkaSettings settings, WaitingMessages records) {
         this.admin = admin;
-        this.startsWithOldest = startsWithOldest;
+        this.settings = settings;
+        this.records = records;
     }
 
     /**
@@ -35,57 +37,102 @@ final class GroupOffsets {
      *
      * @param start the offset of the first message that it has to handle
      * @param end the offset of the next message that will be published
-     * @param isNew whether the group has committed nothing yet, in no partition
      */
-    record Place(long start, long end, boolean isNew) {
+    record Place(long start, long end) {
 
-        long waiting() {
-            return Math.max(0, end - start);
+        /** @param first the offset of the first message that is still there */
+        static Place of(long start, long first, long end) {
+            return new Place(Math.max(first, start), end);
         }
 
-        /**
-         * Finds the place.
-         *
-         * @param committed what the group has committed here; null for nothing
-         * @param isNew whether it has committed nothing in the other partitions either
-         * @param first the offset of the first message that is still there
-         * @param newest the first message since the group began; null if there is none
-         */
-        static Place of(@Nullable Long committed, boolean isNew, long first, long end, @Nullable Long newest) {
-            if (committed != null) {
-                return new Place(Math.max(first, committed), end, isNew);
-            } else if (!isNew) {
-                // The partition was added later. The group has seen none of its messages.
-                return new Place(first, end, isNew);
-            }
-            return new Place(newest == null ? end : newest, end, isNew);
+        /** An upper bound: transaction markers, aborted records and compacted ones have offsets, too. */
+        long waiting() {
+            return Math.max(0, end - start);
         }
     }
 
     /**
-     * The group's places in a topic.
+     * A consumer group in a topic.
+     *
+     * @param offsets of the first message that it has to handle, for each partition
+     * @param isNew whether the group has committed nothing yet, in no partition
+     */
+    record Starts(Beginning beginning, Map<TopicPartition, Long> offsets, boolean isNew) {
+
+        Map<TopicPartition, OffsetAndMetadata> commits() {
+            Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
+            offsets.forEach((partition, offset) -> commits.put(partition, beginning.commit(offset)));
+            return commits;
+        }
+    }
+
+    /**
+     * Where a group continues. Asks only the leaders of partitions without an offset, so one that is offline stops no others.
      *
      * @param since a new group gets the messages that were published from then on
      */
-    Map<TopicPartition, Place> places(String topic, String group, Instant since) {
+    Starts starts(String topic, String group, Instant since) {
         Set<TopicPartition> partitions = partitions(topic);
-        Map<TopicPartition, Long> committed = committed(group, partitions);
-        boolean isNew = committed.isEmpty();
+        return starts(partitions, committed(group, partitions), since);
+    }
+
+    private Starts starts(
+            Set<TopicPartition> partitions, Map<TopicPartition, OffsetAndMetadata> committed, Instant since) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        committed.forEach((partition, offset) -> starts.put(partition, offset.offset()));
+        Set<TopicPartition> others = new HashSet<>(partitions);
+        others.removeAll(committed.keySet());
+        Beginning beginning = committed.values().stream()
+                .flatMap(offset -> Beginning.of(offset).stream())
+                .reduce(Beginning::earliest)
+                .orElseGet(() -> new Beginning(
+                        partitions.size(),
+                        settings.startsWithOldest() || others.isEmpty()
+                                ? 0
+                                : committed.isEmpty() ? since.toEpochMilli() : oldestHandled(starts)));
         // The ends first: a message that is published between these calls must not be left out.
-        Map<TopicPartition, Long> ends = offsets(partitions, OffsetSpec.latest());
-        Map<TopicPartition, Long> firsts = offsets(partitions, OffsetSpec.earliest());
-        Map<TopicPartition, Long> newest = !isNew || startsWithOldest
-                ? firsts
-                : offsets(partitions, OffsetSpec.forTimestamp(since.toEpochMilli()));
-        Map<TopicPartition, Place> places = new HashMap<>();
-        ends.forEach((partition, end) -> places.put(
+        Map<TopicPartition, Long> ends = offsets(others, OffsetSpec.latest());
+        Map<TopicPartition, Long> firsts = offsets(others, OffsetSpec.earliest());
+        Map<TopicPartition, Long> newest =
+                settings.startsWithOldest() ? firsts : offsets(others, OffsetSpec.forTimestamp(beginning.millis()));
+        ends.forEach((partition, end) -> starts.put(
                 partition,
-                Place.of(
-                        committed.get(partition),
-                        isNew,
-                        firsts.getOrDefault(partition, 0L),
-                        end,
-                        newest.get(partition))));
+                beginning.start(
+                        partition.partition(), firsts.getOrDefault(partition, 0L), end, newest.get(partition))));
+        return new Starts(beginning, starts, committed.isEmpty());
+    }
+
+    /**
+     * The earliest time at which the group of another client is known to have existed: that of the records before its offsets.
+     * Dapr commits only in partitions where it has handled a record. In the others, later records are still owed to the group, as
+     * those that were published while it was being taken over.
+     *
+     * @return 0 if those records have expired: what is left is newer
+     */
+    private long oldestHandled(Map<TopicPartition, Long> committed) {
+        Map<TopicPartition, Long> firsts = offsets(committed.keySet(), OffsetSpec.earliest());
+        Map<TopicPartition, Place> handled = new HashMap<>();
+        offsets(committed.keySet(), OffsetSpec.latest()).forEach((partition, end) -> {
+            long last = committed.getOrDefault(partition, 0L) - 1;
+            if (last >= firsts.getOrDefault(partition, 0L)) {
+                handled.put(partition, new Place(last, end));
+            }
+        });
+        return records.read(handled, 1).stream()
+                .mapToLong(record -> Math.max(0, record.timestamp()))
+                .min()
+                .orElse(0);
+    }
+
+    /** The group's places in a topic. */
+    Map<TopicPartition, Place> places(String topic, String group, Instant now) {
+        Map<TopicPartition, Long> starts = starts(topic, group, now).offsets();
+        Map<TopicPartition, Long> firsts = offsets(starts.keySet(), OffsetSpec.earliest());
+        Map<TopicPartition, Place> places = new HashMap<>();
+        offsets(starts.keySet(), OffsetSpec.latest())
+                .forEach((partition, end) -> places.put(
+                        partition,
+                        Place.of(starts.getOrDefault(partition, end), firsts.getOrDefault(partition, 0L), end)));
         return places;
     }
 
@@ -93,14 +140,17 @@ final class GroupOffsets {
      * Lets a group that has no offsets start with the messages that are published from now on. Commits those of another one again,
      * because Kafka deletes them after a while.
      */
-    void keep(String topic, String group) {
+    void keep(String topic, String group, Instant now) {
         Set<TopicPartition> partitions = partitions(topic);
-        Map<TopicPartition, Long> committed = committed(group, partitions);
-        Map<TopicPartition, OffsetAndMetadata> kept = new HashMap<>();
-        (committed.isEmpty() ? offsets(partitions, OffsetSpec.latest()) : committed)
-                .forEach((partition, offset) -> kept.put(partition, new OffsetAndMetadata(offset)));
+        Map<TopicPartition, OffsetAndMetadata> committed = committed(group, partitions);
+        Starts starts = committed.isEmpty()
+                ? new Starts(
+                        new Beginning(partitions.size(), now.toEpochMilli()),
+                        offsets(partitions, OffsetSpec.latest()),
+                        true)
+                : starts(partitions, committed, now);
         try {
-            get(admin.alterConsumerGroupOffsets(group, kept).all());
+            get(admin.alterConsumerGroupOffsets(group, starts.commits()).all());
         } catch (UnknownMemberIdException hasSubscribers) {
             // They commit its offsets themselves.
         }
@@ -113,12 +163,12 @@ final class GroupOffsets {
                 .collect(Collectors.toSet());
     }
 
-    private Map<TopicPartition, Long> committed(String group, Set<TopicPartition> partitions) {
-        Map<TopicPartition, Long> committed = new HashMap<>();
+    private Map<TopicPartition, OffsetAndMetadata> committed(String group, Set<TopicPartition> partitions) {
+        Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
         get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
                 .forEach((partition, offset) -> {
                     if (offset != null && partitions.contains(partition)) {
-                        committed.put(partition, offset.offset());
+                        committed.put(partition, offset);
                     }
                 });
         return committed;
@@ -127,7 +177,12 @@ final class GroupOffsets {
     /** Without the partitions that have no such message. */
     private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        get(admin.listOffsets(partitions.stream().collect(Collectors.toMap(Function.identity(), partition -> which)))
+        if (partitions.isEmpty()) {
+            return offsets;
+        }
+        get(admin.listOffsets(
+                                partitions.stream().collect(Collectors.toMap(Function.identity(), partition -> which)),
+                                new ListOffsetsOptions(settings.isolation()))
                         .all())
                 .forEach((partition, found) -> {
                     if (found.offset() >= 0) {

@@ -10,6 +10,8 @@ import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +21,6 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -40,6 +41,10 @@ final class KafkaBroker implements MessageBroker {
     private final TimeSource time;
     private final KafkaSettings settings;
     private final KafkaFailures failures;
+    private final WaitingMessages waiting;
+
+    /** When subscriptions were first attempted. One that fails before its first commit must not begin later the next time. */
+    private final Map<List<String>, Instant> attempts = new ConcurrentHashMap<>();
 
     /** The running subscriptions, and their ends. */
     private final Map<Ending, Mono<Void>> subscriptions = new ConcurrentHashMap<>();
@@ -52,13 +57,13 @@ final class KafkaBroker implements MessageBroker {
 
     private record Clients(Admin admin, GroupOffsets offsets, KafkaPublisher publisher) {
 
-        static Clients open(KafkaSettings settings) {
+        static Clients open(KafkaSettings settings, WaitingMessages waiting) {
             Admin admin = Admin.create(settings.admin());
             try {
                 GroupOffsets.get(admin.describeCluster().nodes());
                 return new Clients(
                         admin,
-                        new GroupOffsets(admin, settings.startsWithOldest()),
+                        new GroupOffsets(admin, settings, waiting),
                         new KafkaPublisher(new KafkaProducer<>(settings.producer()), settings.format()));
             } catch (RuntimeException e) {
                 admin.close(Duration.ZERO);
@@ -76,6 +81,7 @@ final class KafkaBroker implements MessageBroker {
         this.time = time;
         this.settings = settings;
         this.failures = new KafkaFailures(settings.brokers());
+        this.waiting = new WaitingMessages(settings, time);
     }
 
     @Override
@@ -85,7 +91,7 @@ final class KafkaBroker implements MessageBroker {
 
     @Override
     public Mono<Void> init() {
-        return Mono.<Void>fromRunnable(() -> clients = Clients.open(settings))
+        return Mono.<Void>fromRunnable(() -> clients = Clients.open(settings, waiting))
                 .subscribeOn(Schedulers.boundedElastic())
                 .doOnSuccess(done -> keeping.update(Flux.interval(KEEP_INTERVAL, time.scheduler())
                         .onBackpressureDrop()
@@ -138,7 +144,9 @@ final class KafkaBroker implements MessageBroker {
                     subscriptions.put(ending, end.asMono());
                     Disposable stop = request.stop().subscribe(done -> {}, error -> {}, ending::stop);
                     result.onDispose(Disposables.composite(stop, ending::cancel));
-                    Topic topic = new Topic(request.topic(), groupOf(request.topic(), request.group()), time.now());
+                    String group = groupOf(request.topic(), request.group());
+                    Instant since = attempts.computeIfAbsent(List.of(request.topic(), group), first -> time.now());
+                    Topic topic = new Topic(request.topic(), group, since);
                     Thread thread = DetachedThreads.create(
                             () -> {
                                 run(open, topic, request, handler, ending, result);
@@ -178,6 +186,7 @@ final class KafkaBroker implements MessageBroker {
             } finally {
                 consumer.close(CLOSE_LIMIT);
             }
+            attempts.remove(List.of(topic.name(), topic.group()));
             result.success();
         } catch (RuntimeException | LinkageError e) {
             result.error(e);
@@ -188,7 +197,7 @@ final class KafkaBroker implements MessageBroker {
     public Mono<Void> createGroup(String topic, String group) {
         return call(open -> {
                     open.publisher().findTopic(topic);
-                    open.offsets().keep(topic, groupOf(topic, group));
+                    open.offsets().keep(topic, groupOf(topic, group), time.now());
                     if (isForDeadLetters(group)) {
                         deadLetterTopics.add(topic);
                     }
@@ -218,12 +227,7 @@ final class KafkaBroker implements MessageBroker {
 
     @Override
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
-        return call(open -> {
-                    Map<TopicPartition, Place> places = open.offsets().places(topic, groupOf(topic, group), time.now());
-                    try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings.consumer())) {
-                        return WaitingMessages.read(consumer, places, limit, time);
-                    }
-                })
+        return call(open -> waiting.read(open.offsets().places(topic, groupOf(topic, group), time.now()), limit))
                 .flatMapIterable(found -> found)
                 .map(settings.format()::read);
     }

@@ -25,12 +25,15 @@ public final class KafkaBrokerFactory implements ComponentFactory {
 
     @Override
     public Component create(ComponentContext context) {
-        if (context.metadata().find("schemaRegistryURL") != null) {
+        KafkaSettings settings = new KafkaSettings(context);
+        if (!settings.ignored().isEmpty()) {
             LOG.warn(
-                    "{}: schemaRegistryURL is left out, because schema registries are not supported. Messages with"
-                            + " valueSchemaType Avro are rejected",
-                    context.displayName());
+                    "{}: these fields have no effect: {}. The client negotiates the version, keeps its connections alive"
+                            + " and limits whole requests by readTimeout. Schema registries are not supported, so messages"
+                            + " with valueSchemaType Avro are rejected",
+                    context.displayName(),
+                    String.join(", ", settings.ignored()));
         }
-        return new KafkaBroker(context.time(), new KafkaSettings(context));
+        return new KafkaBroker(context.time(), settings);
     }
 }

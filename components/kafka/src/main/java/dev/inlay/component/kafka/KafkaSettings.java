@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.consumer.RoundRobinAssignor;
 import org.apache.kafka.clients.consumer.StickyAssignor;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +36,14 @@ final class KafkaSettings {
 
     private static final int BATCH_BYTES = 64 << 10;
 
+    /** The client's default. It rejects a message that is larger than its buffer. */
+    private static final long BUFFER_BYTES = 32 << 20;
+
     /** Fields that have no counterpart. They are accepted, so that Dapr's manifests work unchanged. */
     private static final List<MetadataField> IGNORED = List.of(
             MetadataField.string("version"),
             MetadataField.duration("clientConnectionKeepAliveInterval"),
             MetadataField.duration("writeTimeout"),
-            MetadataField.duration("metadataTimeout"),
             MetadataField.string("schemaRegistryURL"),
             MetadataField.string("schemaRegistryAPIKey"),
             MetadataField.string("schemaRegistryAPISecret").asSensitive(),
@@ -54,6 +57,9 @@ final class KafkaSettings {
             MetadataField.string("consumerID"),
             MetadataField.string("clientID"),
             MetadataField.string("initialOffset").withDefault("newest").oneOf("newest", "oldest"),
+            MetadataField.string("isolationLevel")
+                    .withDefault("read_uncommitted")
+                    .oneOf("read_uncommitted", "read_committed"),
             MetadataField.number("maxMessageBytes"),
             MetadataField.bool("consumeRetryEnabled").withDefault("true"),
             MetadataField.duration("consumeRetryInterval").withDefault("100ms"),
@@ -67,6 +73,7 @@ final class KafkaSettings {
             MetadataField.duration("clientConnectionTopicMetadataRefreshInterval"),
             MetadataField.duration("dialTimeout"),
             MetadataField.duration("readTimeout"),
+            MetadataField.duration("metadataTimeout"),
             MetadataField.string("producerRequiredAcks").withDefault("all").oneOf("all", "local", "none"),
             MetadataField.number("producerRetryMax"),
             MetadataField.string("compression").withDefault("none").oneOf("none", "gzip", "snappy", "lz4", "zstd"),
@@ -87,6 +94,9 @@ final class KafkaSettings {
         common.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, requestMillis());
         putMillis(common, CommonClientConfigs.METADATA_MAX_AGE_CONFIG, "clientConnectionTopicMetadataRefreshInterval");
         putMillis(common, CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, "dialTimeout");
+        putMillis(common, CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, "dialTimeout");
+        // Otherwise a client whose known brokers have all been replaced never looks at the configured addresses again.
+        common.put(CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG, "rebootstrap");
         common.putAll(KafkaSecurity.properties(metadata));
     }
 
@@ -135,6 +145,20 @@ final class KafkaSettings {
 
     boolean startsWithOldest() {
         return metadata.get("initialOffset").equalsIgnoreCase("oldest");
+    }
+
+    IsolationLevel isolation() {
+        return metadata.get("isolationLevel").equalsIgnoreCase("read_committed")
+                ? IsolationLevel.READ_COMMITTED
+                : IsolationLevel.READ_UNCOMMITTED;
+    }
+
+    /** The fields of the manifest that have no counterpart. */
+    List<String> ignored() {
+        return IGNORED.stream()
+                .map(MetadataField::name)
+                .filter(name -> metadata.find(name) != null)
+                .toList();
     }
 
     RecordFormat format() {
@@ -186,6 +210,7 @@ final class KafkaSettings {
         Long maxBytes = metadata.number("maxMessageBytes");
         if (maxBytes != null && maxBytes > 0) {
             properties.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Math.toIntExact(maxBytes));
+            properties.put(ProducerConfig.BUFFER_MEMORY_CONFIG, Math.max(BUFFER_BYTES, maxBytes));
         }
         properties.put(
                 ProducerConfig.COMPRESSION_TYPE_CONFIG,
@@ -194,6 +219,7 @@ final class KafkaSettings {
         properties.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, requestMillis() * 3 / 2);
         properties.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, requestMillis());
+        putMillis(properties, ProducerConfig.MAX_BLOCK_MS_CONFIG, "metadataTimeout");
         properties.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         properties.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         return properties;
@@ -205,6 +231,7 @@ final class KafkaSettings {
         properties.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         // Subscriptions know where to start. This is for offsets whose messages the broker has deleted.
         properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation().toString());
         properties.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, metadata.number("consumerFetchMin", 1));
         properties.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, metadata.number("consumerFetchDefault", 1));
         properties.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);

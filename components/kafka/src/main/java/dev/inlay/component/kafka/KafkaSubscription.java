@@ -1,6 +1,6 @@
 package dev.inlay.component.kafka;
 
-import dev.inlay.component.kafka.GroupOffsets.Place;
+import dev.inlay.component.kafka.GroupOffsets.Starts;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +60,10 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
 
     private final Map<TopicPartition, Long> committed = new HashMap<>();
     private final Set<TopicPartition> paused = new HashSet<>();
+
+    /** Known once partitions are assigned. */
+    private Beginning beginning = new Beginning(0, 0);
+
     private boolean isCommitting;
     private long lastCommit;
 
@@ -142,10 +147,11 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
         if (isCommitting || time.since(lastCommit).compareTo(COMMIT_INTERVAL) < 0) {
             return;
         }
+        lastCommit = time.nanoTime();
+        assigned.forEach(this::skipGap);
         Map<TopicPartition, OffsetAndMetadata> done = uncommitted(assigned);
         if (!done.isEmpty()) {
             isCommitting = true;
-            lastCommit = time.nanoTime();
             consumer.commitAsync(done, (sent, error) -> {
                 isCommitting = false;
                 if (error == null) {
@@ -155,6 +161,15 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
                     LOG.debug("Offsets of {} are not committed: {}", topic, ErrorMessages.of(error));
                 }
             });
+        }
+    }
+
+    /** Transaction markers and aborted records have offsets, which would stay as the group's lag. */
+    private void skipGap(TopicPartition partition, PartitionWork work) {
+        try {
+            work.skipTo(consumer.position(partition, Duration.ZERO));
+        } catch (TimeoutException hasNewLeader) {
+            // The client checks its position first. A later commit includes the gap.
         }
     }
 
@@ -180,7 +195,7 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
         works.forEach((partition, work) -> {
             Long position = work.position();
             if (!position.equals(committed.get(partition))) {
-                done.put(partition, new OffsetAndMetadata(position));
+                done.put(partition, beginning.commit(position));
             }
         });
         return done;
@@ -226,11 +241,12 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Place> places =
-                partitions.isEmpty() ? Map.of() : offsets.places(topic.name(), topic.group(), topic.since());
+        Starts starts = partitions.isEmpty()
+                ? new Starts(beginning, Map.of(), false)
+                : offsets.starts(topic.name(), topic.group(), topic.since());
+        beginning = starts.beginning();
         for (TopicPartition partition : partitions) {
-            long start = Objects.requireNonNull(places.get(partition), "an assigned partition exists")
-                    .start();
+            long start = Objects.requireNonNull(starts.offsets().get(partition), "an assigned partition exists");
             PartitionWork former = released.get(partition);
             if (former != null && Long.valueOf(start).equals(committed.get(partition))) {
                 // Nobody else has worked on it. Its handler may still be busy with a message.
@@ -246,20 +262,15 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
         }
         released.values().forEach(PartitionWork::cancel);
         released.clear();
-        if (places.values().stream().anyMatch(Place::isNew)) {
-            commitBeginning(places);
+        if (starts.isNew()) {
+            commitBeginning(starts);
         }
     }
 
-    /**
-     * Commits where a new group starts, also in the partitions of other members. A member that asks a moment later would find
-     * offsets in some partitions only, and take its own for added ones, of which it has to handle all old messages.
-     */
-    private void commitBeginning(Map<TopicPartition, Place> places) {
-        Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
-        places.forEach((partition, place) -> starts.put(partition, new OffsetAndMetadata(place.start())));
+    /** Commits where a new group starts, also in the partitions of other members: those that run Dapr commit nothing yet. */
+    private void commitBeginning(Starts starts) {
         consumer.commitAsync(
-                starts,
+                starts.commits(),
                 (sent, error) ->
                         LOG.debug("Group {} begins with topic {} at {}", topic.group(), topic.name(), sent, error));
     }

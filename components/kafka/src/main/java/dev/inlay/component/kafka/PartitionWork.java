@@ -110,6 +110,14 @@ final class PartitionWork {
         time.scheduler().schedule(this::startNext);
     }
 
+    /** Moves on to the offset of the next fetch, if all messages are done. */
+    synchronized void skipTo(long offset) {
+        if (waiting.isEmpty() && started.isEmpty()) {
+            position = offset;
+            end = offset;
+        }
+    }
+
     /** Whether as many messages wait as may. */
     synchronized boolean isFull() {
         return waiting.size() >= rules.maxWaiting() || waitingBytes >= rules.maxWaitingBytes();

@@ -10,41 +10,70 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /** Reads what waits for a group, without being a member. */
 final class WaitingMessages {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private WaitingMessages() {}
+    private final KafkaSettings settings;
+    private final TimeSource time;
+
+    WaitingMessages(KafkaSettings settings, TimeSource time) {
+        this.settings = settings;
+        this.time = time;
+    }
 
     /**
      * The oldest messages. Blocks.
      *
-     * @param consumer a consumer without group
      * @param places where the group is
      */
-    static List<ConsumerRecord<byte[], byte[]>> read(
-            Consumer<byte[], byte[]> consumer, Map<TopicPartition, Place> places, int limit, TimeSource time) {
+    List<ConsumerRecord<byte[], byte[]>> read(Map<TopicPartition, Place> places, int limit) {
         Map<TopicPartition, Place> unread = new HashMap<>(places);
         unread.values().removeIf(place -> place.waiting() == 0);
-        List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
-        consumer.assign(unread.keySet());
-        unread.forEach((partition, place) -> consumer.seek(partition, place.start()));
+        if (unread.isEmpty()) {
+            return List.of();
+        }
+        try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings.consumer())) {
+            consumer.assign(unread.keySet());
+            unread.forEach((partition, place) -> consumer.seek(partition, place.start()));
+            return read(consumer, unread, limit);
+        }
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> read(
+            Consumer<byte[], byte[]> consumer, Map<TopicPartition, Place> unread, int limit) {
+        List<ConsumerRecord<byte[], byte[]>> found = List.of();
+        // Offsets have gaps, so they do not tell how many records were read.
+        Map<TopicPartition, Integer> counts = new HashMap<>();
         long start = time.nanoTime();
-        while (!unread.isEmpty() && time.since(start).compareTo(LIMIT) < 0) {
-            consumer.poll(LIMIT).forEach(found::add);
-            unread.entrySet().removeIf(entry -> {
-                long position = consumer.position(entry.getKey());
-                return position >= entry.getValue().end()
-                        || position >= entry.getValue().start() + limit;
-            });
+        while (!unread.isEmpty()) {
+            if (time.since(start).compareTo(LIMIT) >= 0) {
+                throw new TimeoutException("the records of " + unread.keySet() + " could not be read");
+            }
+            ConsumerRecords<byte[], byte[]> records = consumer.poll(LIMIT);
+            List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>(found);
+            for (TopicPartition partition : records.partitions()) {
+                List<ConsumerRecord<byte[], byte[]>> next = records.records(partition);
+                int count = Math.min(next.size(), limit - counts.getOrDefault(partition, 0));
+                all.addAll(next.subList(0, count));
+                counts.merge(partition, count, Integer::sum);
+            }
+            found = all.stream()
+                    .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
+                    .limit(limit)
+                    .toList();
+            unread.entrySet()
+                    .removeIf(entry -> counts.getOrDefault(entry.getKey(), 0) >= limit
+                            || consumer.position(entry.getKey())
+                                    >= entry.getValue().end());
             consumer.assign(unread.keySet());
         }
-        return found.stream()
-                .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .limit(limit)
-                .toList();
+        return found;
     }
 }

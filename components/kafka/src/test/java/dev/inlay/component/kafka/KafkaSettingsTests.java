@@ -61,6 +61,25 @@ class KafkaSettingsTests {
     }
 
     @Test
+    void the_client_can_hold_the_largest_message_and_waits_as_long_as_it_is_told() {
+        KafkaSettings settings = settings(
+                MANIFEST.with(Map.of("maxMessageBytes", "50000000", "metadataTimeout", "3s", "dialTimeout", "1m")));
+
+        assertThat(settings.producer())
+                .containsEntry(ProducerConfig.BUFFER_MEMORY_CONFIG, 50_000_000L)
+                .containsEntry(ProducerConfig.MAX_BLOCK_MS_CONFIG, 3_000)
+                .containsEntry(ProducerConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 60_000);
+    }
+
+    @Test
+    void fields_without_effect_are_named() {
+        assertThat(settings(MANIFEST).ignored()).isEmpty();
+        assertThat(settings(MANIFEST.with(Map.of("version", "2.0.0", "writeTimeout", "1s")))
+                        .ignored())
+                .containsExactly("version", "writeTimeout");
+    }
+
+    @Test
     void a_password_is_sent_encrypted_unless_tls_is_disabled() {
         TestManifest login = MANIFEST.with(Map.of(
                 "authType", "password", "saslUsername", "shop", "saslPassword", "a\"b\\c", "saslMechanism", "SHA-512"));

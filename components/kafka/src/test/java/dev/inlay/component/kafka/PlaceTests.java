@@ -3,28 +3,38 @@ package dev.inlay.component.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.kafka.GroupOffsets.Place;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 
 class PlaceTests {
 
+    private static final Beginning BEGINNING = new Beginning(4, 1_700_000_000_000L);
+
     @Test
     void a_group_continues_where_it_has_stopped() {
-        assertThat(Place.of(20L, false, 10, 50, null)).isEqualTo(new Place(20, 50, false));
+        assertThat(Place.of(20, 10, 50)).isEqualTo(new Place(20, 50));
     }
 
     @Test
     void a_group_continues_with_the_first_message_that_is_still_there() {
-        assertThat(Place.of(5L, false, 10, 50, null)).isEqualTo(new Place(10, 50, false));
+        assertThat(Place.of(5, 10, 50)).isEqualTo(new Place(10, 50));
     }
 
     @Test
     void a_new_group_starts_with_the_first_message_since_it_began() {
-        assertThat(Place.of(null, true, 10, 50, 45L)).isEqualTo(new Place(45, 50, true));
-        assertThat(Place.of(null, true, 10, 50, null)).isEqualTo(new Place(50, 50, true));
+        assertThat(BEGINNING.start(3, 10, 50, 45L)).isEqualTo(45);
+        assertThat(BEGINNING.start(3, 10, 50, null)).isEqualTo(50);
     }
 
     @Test
     void a_group_gets_all_messages_of_a_partition_that_was_added_later() {
-        assertThat(Place.of(null, false, 0, 50, null)).isEqualTo(new Place(0, 50, false));
+        assertThat(BEGINNING.start(4, 0, 50, null)).isZero();
+    }
+
+    @Test
+    void each_committed_offset_says_when_the_group_began() {
+        assertThat(BEGINNING.commit(7)).isEqualTo(new OffsetAndMetadata(7, "inlay partitions=4 since=1700000000000"));
+        assertThat(Beginning.of(BEGINNING.commit(7))).contains(BEGINNING);
+        assertThat(Beginning.of(new OffsetAndMetadata(7))).isEmpty();
     }
 }

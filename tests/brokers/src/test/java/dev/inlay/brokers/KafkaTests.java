@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -145,6 +146,48 @@ class KafkaTests {
                 () -> assertThat(await(broker.countWaiting("poison", "shop"))).isEqualTo(2));
         assertThat(await(broker.peek("poison", "shop", 10).map(KafkaTests::text).collectList()))
                 .containsExactly("poison", "behind");
+    }
+
+    @Test
+    void with_concurrency_a_message_that_fails_holds_up_its_key_only_and_is_not_committed() {
+        MessageBroker broker = open(Map.of());
+        await(broker.createGroup("keyed", "shop"));
+        List<String> received = new CopyOnWriteArrayList<>();
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        Calls.nonBlocking(broker.subscribe(
+                        new SubscribeRequest("keyed", "", Map.of("deliveryConcurrency", "4"), 1, Mono.never()),
+                        message -> isBroken.get() && text(message).equals("a1")
+                                ? Mono.error(new IllegalStateException("not now"))
+                                : Mono.fromRunnable(() -> received.add(text(message)))))
+                .subscribe();
+
+        for (String text : List.of("a1", "a2", "b1", "b2")) {
+            await(broker.publish(new BrokerMessage(
+                    "keyed", bytes(text), Map.of("partitionNumber", "0", BrokerMessage.KEY, text.substring(0, 1)))));
+        }
+
+        eventually(() -> assertThat(received).containsExactly("b1", "b2"));
+        assertThat(await(broker.countWaiting("keyed", "shop"))).isEqualTo(4);
+        isBroken.set(false);
+        eventually(() -> assertThat(received).containsExactly("b1", "b2", "a1", "a2"));
+    }
+
+    @Test
+    void a_message_is_given_up_after_the_retries_that_the_manifest_allows() {
+        MessageBroker broker = open(Map.of("backOffDuration", "1ms", "backOffMaxRetries", "2"));
+        await(broker.createGroup("limited", "shop"));
+        List<String> attempts = new CopyOnWriteArrayList<>();
+        subscribe(broker, "limited", Mono.never(), message -> {
+            attempts.add(text(message));
+            return text(message).equals("poison") ? Mono.error(new IllegalStateException("never")) : Mono.empty();
+        });
+
+        await(broker.publish(message("limited", "poison", "key")));
+        await(broker.publish(message("limited", "behind", "key")));
+
+        eventually(
+                () -> assertThat(await(broker.countWaiting("limited", "shop"))).isZero());
+        assertThat(attempts).containsExactly("poison", "poison", "poison", "behind");
     }
 
     @Test

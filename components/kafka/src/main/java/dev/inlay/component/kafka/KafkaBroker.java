@@ -166,8 +166,8 @@ final class KafkaBroker implements MessageBroker {
             MessageHandler handler,
             Ending ending,
             MonoSink<Void> result) {
-        PartitionWork.Rules rules = settings.rules(request.batchSize(), isForDeadLetters(request.group()));
         try {
+            PartitionWork.Rules rules = settings.rules(request, isForDeadLetters(request.group()));
             open.publisher().findTopic(topic.name());
             Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings.member(topic.group()));
             try {

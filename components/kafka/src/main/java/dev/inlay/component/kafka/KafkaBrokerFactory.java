@@ -28,9 +28,7 @@ public final class KafkaBrokerFactory implements ComponentFactory {
         KafkaSettings settings = new KafkaSettings(context);
         if (!settings.ignored().isEmpty()) {
             LOG.warn(
-                    "{}: these fields have no effect: {}. The client negotiates the version, keeps its connections alive"
-                            + " and limits whole requests by readTimeout. Schema registries are not supported, so messages"
-                            + " with valueSchemaType Avro are rejected",
+                    "{}: these metadata fields have no effect: {} (see pubsub.kafka in the reference of component types)",
                     context.displayName(),
                     String.join(", ", settings.ignored()));
         }

@@ -4,6 +4,8 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.pubsub.SubscribeRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +41,9 @@ final class KafkaSettings {
     /** The client's default. It rejects a message that is larger than its buffer. */
     private static final long BUFFER_BYTES = 32 << 20;
 
+    /** For each partition of a bulk subscription, whose batches would otherwise end at one fetch. */
+    private static final long BULK_BYTES = 8 << 20;
+
     /** Fields that have no counterpart. They are accepted, so that Dapr's manifests work unchanged. */
     private static final List<MetadataField> IGNORED = List.of(
             MetadataField.string("version"),
@@ -61,8 +66,6 @@ final class KafkaSettings {
                     .withDefault("read_uncommitted")
                     .oneOf("read_uncommitted", "read_committed"),
             MetadataField.number("maxMessageBytes"),
-            MetadataField.bool("consumeRetryEnabled").withDefault("true"),
-            MetadataField.duration("consumeRetryInterval").withDefault("100ms"),
             MetadataField.duration("heartbeatInterval").withDefault("3s"),
             MetadataField.duration("sessionTimeout").withDefault("10s"),
             MetadataField.number("channelBufferSize").withDefault("256"),
@@ -84,12 +87,14 @@ final class KafkaSettings {
     private final String appId;
     private final Map<String, Object> common = new HashMap<>();
     private final RecordFormat format;
+    private final Redelivery redelivery;
 
     /** @throws InvalidComponentException if fields do not fit together */
     KafkaSettings(ComponentContext context) {
         this.metadata = context.metadata();
         this.appId = context.app().appId();
         this.format = new RecordFormat(metadata.flag("escapeHeaders"), excluded(metadata));
+        this.redelivery = Redelivery.of(metadata);
         common.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, brokers());
         common.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, requestMillis());
         putMillis(common, CommonClientConfigs.METADATA_MAX_AGE_CONFIG, "clientConnectionTopicMetadataRefreshInterval");
@@ -101,7 +106,7 @@ final class KafkaSettings {
     }
 
     static List<MetadataField> fields() {
-        return Stream.of(FIELDS, KafkaSecurity.FIELDS, IGNORED)
+        return Stream.of(FIELDS, Redelivery.FIELDS, KafkaSecurity.FIELDS, IGNORED)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -153,11 +158,11 @@ final class KafkaSettings {
                 : IsolationLevel.READ_UNCOMMITTED;
     }
 
-    /** The fields of the manifest that have no counterpart. */
+    /** The fields of the manifest that have no effect. */
     List<String> ignored() {
-        return IGNORED.stream()
-                .map(MetadataField::name)
-                .filter(name -> metadata.find(name) != null)
+        return Stream.concat(
+                        IGNORED.stream().map(MetadataField::name).filter(name -> metadata.find(name) != null),
+                        Redelivery.ignored(metadata))
                 .toList();
     }
 
@@ -165,18 +170,19 @@ final class KafkaSettings {
         return format;
     }
 
-    /** @param keepsAll whether messages are repeated in any case */
-    PartitionWork.Rules rules(int batchSize, boolean keepsAll) {
-        String interval = metadata.get("consumeRetryInterval").strip();
-        // As in Dapr, a number without unit means milliseconds here.
-        Duration pause = interval.matches("\\d+")
-                ? Duration.ofMillis(Long.parseLong(interval))
-                : metadata.duration("consumeRetryInterval", Duration.ZERO);
+    /**
+     * @param keepsAll whether messages are retried in any case
+     * @throws IllegalArgumentException if the metadata of the subscription are invalid
+     */
+    PartitionWork.Rules rules(SubscribeRequest request, boolean keepsAll) {
+        DeliverySettings delivery = new DeliverySettings(
+                1,
+                request.batchSize(),
+                Math.max(1, metadata.number("channelBufferSize", 1)),
+                Math.max(request.batchSize() > 1 ? BULK_BYTES : 1, metadata.number("consumerFetchDefault", 1)),
+                redelivery.backoff());
         return new PartitionWork.Rules(
-                batchSize,
-                keepsAll || metadata.flag("consumeRetryEnabled") ? pause : null,
-                Math.max(batchSize, metadata.number("channelBufferSize", 0)),
-                metadata.number("consumerFetchDefault", 0));
+                delivery.overriddenBy(request.metadata()), keepsAll ? redelivery.withoutLimit() : redelivery);
     }
 
     private Map<String, Object> client() {

@@ -19,10 +19,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 
 /**
  * A member of a consumer group. Its thread fetches messages and commits what is done; the handler works elsewhere, so a slow one
@@ -208,14 +208,9 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
         Map<TopicPartition, PartitionWork> revoked = release(partitions);
-        long start = time.nanoTime();
-        try {
-            for (PartitionWork work : revoked.values()) {
-                work.awaitPause(HANDOVER_LIMIT.minus(time.since(start)));
-            }
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
-        }
+        Mono.when(revoked.values().stream().map(PartitionWork::whenIdle).toList())
+                .timeout(HANDOVER_LIMIT, Mono.empty(), time.scheduler())
+                .block();
         commitNow(revoked);
     }
 

@@ -1,276 +1,219 @@
 package dev.inlay.component.kafka;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.AfterFailure;
+import dev.inlay.internal.delivery.DeliveryEngine;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.delivery.EventSource;
 import dev.inlay.time.TimeSource;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
-import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /**
- * The messages of one partition on their way through the handler: in their order, a batch at a time. One that fails is
- * repeated, and no other begins before it has succeeded. Knows up to where all messages are done.
+ * Feeds the records of one partition to a {@link DeliveryEngine}, and knows up to where all of them are done.
  *
- * <p>Thread-safe. The handler is called on the scheduler, and on the threads on which it completes.
+ * <p>To be used on the thread that creates it, which fetches. The handler is never called on that one.
  */
 final class PartitionWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWork.class);
 
     private final Rules rules;
-    private final Function<ConsumerRecord<byte[], byte[]>, Mono<Void>> handler;
     private final TimeSource time;
+    private final DeliveryEngine<Fetched> engine;
+    private final Disposable delivery;
 
-    private final Deque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
-    private final Deque<Delivery> started = new ArrayDeque<>();
-    private final AtomicInteger turns = new AtomicInteger();
-    private long waitingBytes;
-    private int running;
+    /** The records that are not done, in the order of their offsets. Also the lock of itself. */
+    private final Set<Fetched> open = new LinkedHashSet<>();
 
-    /** How many messages have failed and not succeeded yet. */
-    private int failing;
-
-    private boolean isPaused;
-    private long position;
     private long end;
+    private volatile boolean isPaused;
+    private volatile @Nullable Throwable failure;
 
-    /**
-     * How messages are handled.
-     *
-     * @param batchSize how many the handler takes at a time
-     * @param firstPause before a message that failed is repeated; doubled each time. Null to give it up
-     * @param maxWaiting how many messages may wait
-     * @param maxWaitingBytes how large they may be together
-     */
-    record Rules(int batchSize, @Nullable Duration firstPause, int maxWaiting, long maxWaitingBytes) {
+    /** How the records of each partition are handled. */
+    record Rules(DeliverySettings delivery, Redelivery redelivery) {
 
-        private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
-        private static final int MAX_DOUBLINGS = 20;
+        /** Whether only the records of one key stay in order. */
+        boolean isConcurrent() {
+            return delivery.concurrency() > 1;
+        }
+    }
 
-        long pauseMillis(Duration first, int failures) {
-            return Math.min(first.toMillis() << Math.min(failures - 1, MAX_DOUBLINGS), MAX_PAUSE.toMillis());
+    /** A record and its attempts, of which one runs at a time. */
+    private static final class Fetched {
+
+        private final ConsumerRecord<byte[], byte[]> record;
+        private long failures;
+        private long firstFailure;
+
+        Fetched(ConsumerRecord<byte[], byte[]> record) {
+            this.record = record;
         }
     }
 
     /** @param position the offset of the first message */
     PartitionWork(
             long position, Rules rules, Function<ConsumerRecord<byte[], byte[]>, Mono<Void>> handler, TimeSource time) {
-        this.position = position;
         this.end = position;
         this.rules = rules;
-        this.handler = handler;
         this.time = time;
+        Thread fetcher = Thread.currentThread();
+        this.engine = new DeliveryEngine<>(
+                rules.delivery(), new Source(), fetched -> handler.apply(fetched.record), time, work -> {
+                    if (Thread.currentThread().equals(fetcher)) {
+                        time.scheduler().schedule(work);
+                    } else {
+                        work.run();
+                    }
+                });
+        this.delivery = engine.run().subscribe(done -> {}, error -> failure = error);
     }
 
-    private enum State {
-        RUNNING,
-        FAILED,
-        DONE
-    }
-
-    private final class Delivery {
-
-        private final ConsumerRecord<byte[], byte[]> message;
-        private final Disposable.Swap attempt = Disposables.swap();
-        private State state = State.RUNNING;
-        private int failures;
-
-        Delivery(ConsumerRecord<byte[], byte[]> message) {
-            this.message = message;
+    /** Adds the next records. Throws if the engine has failed, so that the subscription begins anew. */
+    void add(List<ConsumerRecord<byte[], byte[]>> records) {
+        Throwable error = failure;
+        if (error != null) {
+            throw new KafkaException("the delivery has ended: " + ErrorMessages.of(error), error);
+        } else if (records.isEmpty()) {
+            return;
         }
+        List<Fetched> fetched = new ArrayList<>(records.size());
+        records.forEach(record -> fetched.add(new Fetched(record)));
+        synchronized (open) {
+            open.addAll(fetched);
+        }
+        end = records.get(records.size() - 1).offset() + 1;
+        engine.addAll(fetched);
+    }
 
-        void run() {
-            attempt.update(Mono.defer(() -> handler.apply(message))
-                    .subscribe(done -> {}, error -> failed(this, error), () -> done(this)));
+    /** Tells the offset of the next fetch. No records for the handler are between those that were added and it. */
+    void skipTo(long offset) {
+        end = offset;
+    }
+
+    /** Whether as many records wait as may. */
+    boolean isFull() {
+        return waiting() >= rules.delivery().window() || engine.freeBytes() == 0;
+    }
+
+    /** Whether so few records wait that more should be fetched. */
+    boolean isLow() {
+        return waiting() <= rules.delivery().window() / 2 && engine.freeBytes() > 0;
+    }
+
+    /** It is worth fetching past a blocked key only if other keys can go on. */
+    private int waiting() {
+        return engine.held() - (rules.isConcurrent() ? engine.blocked() : engine.running());
+    }
+
+    /** The offset of the first record that is not done. */
+    long position() {
+        synchronized (open) {
+            return open.isEmpty() ? end : open.iterator().next().record.offset();
         }
     }
 
-    /** Adds the next messages. */
-    void add(List<ConsumerRecord<byte[], byte[]>> messages) {
-        synchronized (this) {
-            for (ConsumerRecord<byte[], byte[]> message : messages) {
-                waiting.add(message);
-                waitingBytes += message.serializedValueSize();
-                end = message.offset() + 1;
-            }
-            if (!canStart()) {
-                return;
-            }
-        }
-        time.scheduler().schedule(this::startNext);
-    }
-
-    /** Moves on to the offset of the next fetch, if all messages are done. */
-    synchronized void skipTo(long offset) {
-        if (waiting.isEmpty() && started.isEmpty()) {
-            position = offset;
-            end = offset;
-        }
-    }
-
-    /** Whether as many messages wait as may. */
-    synchronized boolean isFull() {
-        return waiting.size() >= rules.maxWaiting() || waitingBytes >= rules.maxWaitingBytes();
-    }
-
-    /** Whether so few messages wait that more should be fetched. */
-    synchronized boolean isLow() {
-        return waiting.size() <= rules.maxWaiting() / 2 && waitingBytes <= rules.maxWaitingBytes() / 2;
-    }
-
-    /** The offset of the first message that is not done. */
-    synchronized long position() {
-        return position;
-    }
-
-    /** The offset after the last message that was added. */
-    synchronized long end() {
+    /** The offset of the next fetch. */
+    long end() {
         return end;
     }
 
-    /** Whether the handler is at work. A message that waits to be repeated does not count. */
-    synchronized boolean isRunning() {
-        return running > 0;
+    /** Whether the handler is at work. A record that waits for its retry does not count. */
+    boolean isRunning() {
+        return engine.running() > 0;
     }
 
-    /** Begins and repeats no more messages. */
-    synchronized void pause() {
+    /** Begins and retries no more records. */
+    void pause() {
         isPaused = true;
+        engine.pause();
     }
 
     /** Continues after {@link #pause()}. */
     void resume() {
-        List<Delivery> toRepeat;
-        synchronized (this) {
-            isPaused = false;
-            toRepeat = started.stream()
-                    .filter(delivery -> delivery.state == State.FAILED)
-                    .toList();
-        }
-        toRepeat.forEach(this::repeat);
-        time.scheduler().schedule(this::startNext);
+        isPaused = false;
+        engine.resume();
     }
 
-    /** Waits until the handler is not at work. Blocks. */
-    synchronized void awaitPause(Duration limit) throws InterruptedException {
-        long start = time.nanoTime();
-        long left = limit.toMillis();
-        while (running > 0 && left > 0) {
-            wait(left);
-            left = limit.minus(time.since(start)).toMillis();
-        }
+    /** Completes when the handler is not at work. */
+    Mono<Void> whenIdle() {
+        return engine.whenIdle();
     }
 
     /** Ends the work, and cancels what the handler has not finished. */
     void cancel() {
-        List<Delivery> unfinished;
-        synchronized (this) {
-            isPaused = true;
-            unfinished = List.copyOf(started);
-        }
-        unfinished.forEach(delivery -> delivery.attempt.dispose());
+        isPaused = true;
+        delivery.dispose();
     }
 
-    private boolean canStart() {
-        return !isPaused && failing == 0 && started.size() < rules.batchSize() && !waiting.isEmpty();
-    }
+    private final class Source implements EventSource<Fetched> {
 
-    /** A handler that completes at once must not start the next message inside of its own call. */
-    private void startNext() {
-        if (turns.getAndIncrement() != 0) {
-            return;
-        }
-        int missed = 1;
-        while (missed != 0) {
-            for (Delivery next = next(); next != null; next = next()) {
-                next.run();
+        @Override
+        public @Nullable String key(Fetched fetched) {
+            if (!rules.isConcurrent()) {
+                return "partition";
             }
-            missed = turns.addAndGet(-missed);
+            byte[] key = fetched.record.key();
+            return key == null ? null : new String(key, StandardCharsets.ISO_8859_1);
         }
-    }
 
-    private synchronized @Nullable Delivery next() {
-        if (!canStart()) {
-            return null;
-        }
-        ConsumerRecord<byte[], byte[]> message = waiting.remove();
-        waitingBytes -= message.serializedValueSize();
-        Delivery delivery = new Delivery(message);
-        started.add(delivery);
-        running++;
-        return delivery;
-    }
-
-    private void done(Delivery delivery) {
-        synchronized (this) {
-            delivery.state = State.DONE;
-            running--;
-            failing -= delivery.failures > 0 ? 1 : 0;
-            for (Delivery first = started.peek(); first != null && first.state == State.DONE; first = started.peek()) {
-                position = first.message.offset() + 1;
-                started.remove();
+        @Override
+        public long size(Fetched fetched) {
+            long size = length(fetched.record.key()) + length(fetched.record.value());
+            for (Header header : fetched.record.headers()) {
+                size += header.key().length() + length(header.value());
             }
-            notifyAll();
+            return size;
         }
-        startNext();
-    }
 
-    private void failed(Delivery delivery, Throwable error) {
-        Duration firstPause = rules.firstPause();
-        boolean isGivenUp;
-        synchronized (this) {
-            delivery.failures++;
-            failing += delivery.failures == 1 ? 1 : 0;
+        private static long length(byte @Nullable [] bytes) {
+            return bytes == null ? 0 : bytes.length;
+        }
+
+        @Override
+        public void acknowledge(Fetched fetched) {
+            synchronized (open) {
+                open.remove(fetched);
+            }
+        }
+
+        @Override
+        public AfterFailure failed(Fetched fetched, Throwable error) {
+            if (++fetched.failures == 1) {
+                fetched.firstFailure = time.nanoTime();
+            }
+            Duration elapsed = time.since(fetched.firstFailure);
             // A subscription that ends leaves it to the next one.
-            isGivenUp = firstPause == null && !isPaused;
-        }
-        if (delivery.failures == 1) {
-            LOG.warn(
-                    "Message {} of partition {}-{} {}: {}",
-                    delivery.message.offset(),
-                    delivery.message.topic(),
-                    delivery.message.partition(),
-                    isGivenUp
-                            ? "is given up, because consumeRetryEnabled is false"
-                            : "is repeated until its handler succeeds, and those after it wait",
-                    ErrorMessages.of(error));
-        }
-        if (isGivenUp) {
-            done(delivery);
-            return;
-        }
-        synchronized (this) {
-            delivery.state = State.FAILED;
-            running--;
-            notifyAll();
-        }
-        if (firstPause != null) {
-            time.scheduler()
-                    .schedule(
-                            () -> repeat(delivery),
-                            rules.pauseMillis(firstPause, delivery.failures),
-                            TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void repeat(Delivery delivery) {
-        synchronized (this) {
-            if (isPaused || delivery.state != State.FAILED) {
-                return;
+            boolean isGivenUp = !isPaused && rules.redelivery().givesUp(fetched.failures, elapsed);
+            if (isGivenUp || fetched.failures == 1) {
+                LOG.warn(
+                        "Message {} of partition {}-{} {}: {}",
+                        fetched.record.offset(),
+                        fetched.record.topic(),
+                        fetched.record.partition(),
+                        isGivenUp
+                                ? "is given up, as consumeRetryEnabled, backOffMaxRetries or backOffMaxElapsedTime demands"
+                                : "is retried, and those that must follow it wait",
+                        ErrorMessages.of(error));
             }
-            delivery.state = State.RUNNING;
-            running++;
+            if (isGivenUp) {
+                acknowledge(fetched);
+                return AfterFailure.SKIP;
+            }
+            return AfterFailure.RETRY;
         }
-        delivery.run();
     }
 }

@@ -3,6 +3,8 @@ package dev.inlay.component.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.TestManifest;
 import java.time.Duration;
 import java.util.Map;
@@ -26,15 +28,42 @@ class KafkaSettingsTests {
 
     @Test
     void a_retry_interval_without_unit_is_in_milliseconds() {
-        assertThat(settings(MANIFEST).rules(1, false).firstPause()).isEqualTo(Duration.ofMillis(100));
-        assertThat(settings(MANIFEST.with("consumeRetryInterval", "250"))
-                        .rules(1, false)
-                        .firstPause())
+        assertThat(redelivery(Map.of()).backoff()).isEqualTo(Backoff.STANDARD);
+        assertThat(redelivery(Map.of("consumeRetryInterval", "250")).backoff().first())
                 .isEqualTo(Duration.ofMillis(250));
-        assertThat(settings(MANIFEST.with("consumeRetryEnabled", "false"))
-                        .rules(1, false)
-                        .firstPause())
-                .isNull();
+        assertThat(redelivery(Map.of("consumeRetryEnabled", "false")).givesUp(1, Duration.ZERO))
+                .isTrue();
+    }
+
+    @Test
+    void the_back_off_fields_have_the_meaning_and_the_defaults_of_dapr() {
+        assertThat(redelivery(Map.of("backOffMaxRetries", "3")))
+                .isEqualTo(new Redelivery(Backoff.constant(Duration.ofSeconds(5)), 3, Duration.ZERO));
+        assertThat(redelivery(Map.of("backOffDuration", "250")).backoff())
+                .isEqualTo(Backoff.constant(Duration.ofMillis(250)));
+        assertThat(redelivery(Map.of("backOffPolicy", "exponential")))
+                .isEqualTo(new Redelivery(
+                        new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1), 1.5), -1, Duration.ZERO));
+        assertThat(redelivery(Map.of(
+                        "backOffPolicy", "Exponential",
+                        "backOffInitialInterval", "1s",
+                        "backOffMaxInterval", "9s",
+                        "backOffMultiplier", "3",
+                        "backOffMaxElapsedTime", "1h")))
+                .isEqualTo(new Redelivery(
+                        new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(9), 3), -1, Duration.ofHours(1)));
+        assertThatThrownBy(() -> redelivery(Map.of("backOffPolicy", "exponential", "backOffMultiplier", "0.5")))
+                .hasMessage("metadata field 'backOffMultiplier' has '0.5' (expected: a number, at least 1)");
+    }
+
+    @Test
+    void dead_letters_are_never_given_up() {
+        KafkaSettings settings = settings(MANIFEST.with("backOffMaxRetries", "0"));
+
+        assertThat(settings.rules(SubscribeRequest.of("dead"), true)
+                        .redelivery()
+                        .givesUp(99, Duration.ofDays(1)))
+                .isFalse();
     }
 
     @Test
@@ -77,6 +106,9 @@ class KafkaSettingsTests {
         assertThat(settings(MANIFEST.with(Map.of("version", "2.0.0", "writeTimeout", "1s")))
                         .ignored())
                 .containsExactly("version", "writeTimeout");
+        assertThat(settings(MANIFEST.with(Map.of("backOffDuration", "1s", "backOffMaxInterval", "9s")))
+                        .ignored())
+                .containsExactly("backOffMaxInterval");
     }
 
     @Test
@@ -104,6 +136,12 @@ class KafkaSettingsTests {
         assertThatThrownBy(() -> settings(MANIFEST.with("authType", "awsiam"))).hasMessageContaining("'awsiam'");
         assertThatThrownBy(() -> settings(MANIFEST.with(Map.of("authType", "certificate", "caCert", "x"))))
                 .hasMessageStartingWith("metadata field 'caCert' cannot be read");
+    }
+
+    private static Redelivery redelivery(Map<String, String> fields) {
+        return settings(MANIFEST.with(fields))
+                .rules(SubscribeRequest.of("orders"), false)
+                .redelivery();
     }
 
     private static KafkaSettings settings(TestManifest manifest) {

@@ -2,6 +2,8 @@ package dev.inlay.component.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +52,6 @@ class PartitionWorkTests {
         succeed(12);
         succeed(11);
         assertThat(work.position()).isEqualTo(10);
-        assertThat(begun).hasSize(3);
 
         succeed(10);
         assertThat(work.position()).isEqualTo(13);
@@ -108,8 +109,8 @@ class PartitionWorkTests {
         fail(11);
 
         work.pause();
-        scheduler.advanceTimeBy(PAUSE);
         succeed(10);
+        scheduler.advanceTimeBy(PAUSE);
         assertThat(begun).containsExactly(10L, 11L);
         assertThat(work.isRunning()).isFalse();
         assertThat(work.position()).isEqualTo(11);
@@ -142,10 +143,41 @@ class PartitionWorkTests {
         assertThat(work.isLow()).isTrue();
     }
 
+    @Test
+    void a_message_is_given_up_when_it_has_failed_for_too_long() {
+        PartitionWork work =
+                work(new PartitionWork.Rules(rules(1, PAUSE).delivery(), new Redelivery(Backoff.STANDARD, -1, PAUSE)));
+        add(work, 10, 11);
+
+        fail(10);
+        assertThat(work.position()).isEqualTo(10);
+        scheduler.advanceTimeBy(PAUSE);
+        fail(10);
+
+        assertThat(begun).containsExactly(10L, 10L, 11L);
+        assertThat(work.position()).isEqualTo(11);
+    }
+
+    @Test
+    void the_position_passes_offsets_without_a_record_but_no_record_that_is_not_done() {
+        PartitionWork work = work(1, PAUSE);
+        add(work, 12, 12);
+        work.skipTo(20);
+        assertThat(work.position()).isEqualTo(12);
+
+        succeed(12);
+
+        assertThat(work.position()).isEqualTo(20);
+    }
+
     private PartitionWork work(int batchSize, @Nullable Duration pause) {
+        return work(rules(batchSize, pause));
+    }
+
+    private PartitionWork work(PartitionWork.Rules rules) {
         return new PartitionWork(
                 10,
-                rules(batchSize, pause),
+                rules,
                 message -> {
                     begun.add(message.offset());
                     Sinks.Empty<Void> end = Sinks.empty();
@@ -156,7 +188,9 @@ class PartitionWorkTests {
     }
 
     private static PartitionWork.Rules rules(int batchSize, @Nullable Duration pause) {
-        return new PartitionWork.Rules(batchSize, pause, 4, 1_000);
+        return new PartitionWork.Rules(
+                DeliverySettings.of(1, batchSize, 4),
+                new Redelivery(Backoff.STANDARD, pause == null ? 0 : -1, Duration.ZERO));
     }
 
     private static void add(PartitionWork work, long first, long last) {

@@ -1,25 +1,23 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.block.BlockContext;
-import dev.inlay.codec.CodecException;
-import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
-import dev.inlay.error.PubsubError;
 import dev.inlay.internal.memory.BulkLimits;
-import dev.inlay.pubsub.MessageBroker.MessageHandler;
-import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** Counts what waits for the application's subscriptions, and reads and clears their dead letter topics. */
 final class DeadLetterTopics implements RawTopicClient {
@@ -32,18 +30,8 @@ final class DeadLetterTopics implements RawTopicClient {
     private final BlockContext context;
     private final Supplier<List<Subscription>> subscriptions;
 
-    /** The broker of a subscription. */
-    private record Source(MessageBroker broker, ComponentContext component) {
-
-        /** The name of a topic in the broker. */
-        String topic(String name) {
-            return TopicScopes.prefix(component) + name;
-        }
-
-        Mono<Long> count(Subscription subscription) {
-            return broker.countWaiting(topic(subscription.deadLetterTopic()), Subscription.DEAD_LETTER_GROUP);
-        }
-    }
+    /** The end of the latest replay or discard, by component and dead letter topic. */
+    private final Map<List<String>, Mono<Void>> changes = new HashMap<>();
 
     DeadLetterTopics(BlockContext context, Supplier<List<Subscription>> subscriptions) {
         this.context = context;
@@ -55,44 +43,79 @@ final class DeadLetterTopics implements RawTopicClient {
         return Mono.fromSupplier(subscriptions)
                 .flatMapIterable(all -> all)
                 .flatMapSequential(subscription -> Mono.zip(
-                        known(source(subscription).flatMap(source -> source.broker()
-                                .countWaiting(source.topic(subscription.topic()), ""))),
-                        known(source(subscription)
-                                .filter(source ->
-                                        !subscription.deadLetterTopic().isEmpty())
-                                .flatMap(source -> source.count(subscription))),
+                        optional(waiting(subscription)),
+                        optional(deadLetterCount(subscription)),
                         (waiting, deadLetters) ->
                                 new SubscriptionStatus(subscription, waiting.orElse(null), deadLetters.orElse(null))))
                 .collectList();
     }
 
-    private Mono<Optional<Long>> known(Mono<Long> count) {
-        return count.timeout(PATIENCE, context.time().scheduler())
-                .onErrorComplete()
-                .map(Optional::of)
-                .defaultIfEmpty(Optional.empty());
+    private Mono<Long> waiting(Subscription subscription) {
+        return handle(subscription)
+                .flatMap(handle -> handle.whenReady()
+                        .flatMap(broker ->
+                                broker.countWaiting(TopicScopes.prefix(handle.context()) + subscription.topic(), "")))
+                .timeout(PATIENCE, context.time().scheduler());
     }
 
-    private Mono<Source> source(Subscription subscription) {
+    private Mono<Long> deadLetterCount(Subscription subscription) {
+        return subscription.deadLetterTopic().isEmpty()
+                ? Mono.empty()
+                : queue(subscription, false)
+                        .zipWhen(DeadLetterQueue::total)
+                        .timeout(PATIENCE, context.time().scheduler())
+                        .flatMap(found -> found.getT1().count(found.getT2()));
+    }
+
+    private static Mono<Optional<Long>> optional(Mono<Long> count) {
+        return count.onErrorComplete().map(Optional::of).defaultIfEmpty(Optional.empty());
+    }
+
+    private Mono<ComponentHandle<MessageBroker>> handle(Subscription subscription) {
         return Mono.defer(() -> {
             String name = subscription.pubsub();
             ComponentHandle<MessageBroker> handle = context.components().find(MessageBroker.class, name);
             return handle == null
                     ? Mono.error(context.components().notFoundError(MessageBroker.class, name))
-                    : handle.whenReady().map(broker -> new Source(broker, handle.context()));
+                    : Mono.just(handle);
         });
+    }
+
+    /** @param isShared whether the dead letters of other subscriptions count as its own */
+    private Mono<DeadLetterQueue> queue(Subscription subscription, boolean isShared) {
+        DeadLetterFormat format = new DeadLetterFormat(context.app().appId(), subscription);
+        List<Subscription> all = subscriptions.get();
+        return handle(subscription).flatMap(handle -> handle.whenReady()
+                .map(broker -> new DeadLetterQueue(
+                        broker,
+                        handle.context(),
+                        format,
+                        letter -> isShared || format.isOwn(letter, all),
+                        context.time())));
     }
 
     @Override
     public Mono<List<BrokerMessage>> deadLetters(String pubsub, String topic, int limit) {
+        return list(pubsub, topic, limit, false);
+    }
+
+    @Override
+    public Mono<List<BrokerMessage>> allDeadLetters(String pubsub, String topic, int limit) {
+        return list(pubsub, topic, limit, true);
+    }
+
+    private Mono<List<BrokerMessage>> list(String pubsub, String topic, int limit, boolean isShared) {
         return find(pubsub, topic)
-                .flatMap(subscription -> BulkLimits.collect(
-                        source(subscription).flatMapMany(source -> source.broker()
-                                .peek(
-                                        source.topic(subscription.deadLetterTopic()),
-                                        Subscription.DEAD_LETTER_GROUP,
-                                        limit)),
-                        letter -> letter.data().length));
+                .flatMap(subscription -> queue(subscription, isShared))
+                .flatMap(queue -> BulkLimits.collect(queue.first(limit), DeadLetterTopics::size));
+    }
+
+    private static long size(BrokerMessage letter) {
+        return letter.data().length
+                + letter.metadata().entrySet().stream()
+                        .mapToLong(entry -> (long) entry.getKey().length()
+                                + entry.getValue().length())
+                        .sum();
     }
 
     private Mono<Subscription> find(String pubsub, String topic) {
@@ -109,67 +132,47 @@ final class DeadLetterTopics implements RawTopicClient {
 
     @Override
     public Mono<Progress> replay(String pubsub, String topic) {
-        return take(pubsub, topic, (source, subscription) -> message -> {
-            String origin = origin(message, source, subscription);
-            Map<String, String> metadata = new HashMap<>(message.metadata());
-            metadata.remove(Subscription.DEAD_LETTER_REASON);
-            return source.broker()
-                    .publish(new BrokerMessage(source.topic(origin), message.data(), metadata))
-                    .onErrorMap(
-                            error -> InlayException.of(PubsubError.PUBLISH, origin, pubsub, ErrorMessages.of(error)));
-        });
+        return change(pubsub, topic, false, DeadLetterQueue::replay);
     }
 
     @Override
     public Mono<Progress> discard(String pubsub, String topic) {
-        return take(pubsub, topic, (source, subscription) -> message -> Mono.empty());
+        return change(pubsub, topic, false, DeadLetterQueue::discard);
     }
 
-    /**
-     * The topic of the event: several subscriptions can have the same dead letter topic. To publish to another topic than
-     * that of the subscription, the application needs the right.
-     */
-    private String origin(BrokerMessage message, Source source, Subscription subscription) {
-        String topic;
-        try {
-            topic = EventEnvelope.received(message, subscription.pubsub(), false)
-                    .textOrEmpty("topic");
-        } catch (CodecException notAnEvent) {
-            return subscription.topic();
-        }
-        if (topic.isEmpty() || topic.equals(subscription.deadLetterTopic()) || topic.equals(subscription.topic())) {
-            return subscription.topic();
-        }
-        TopicScopes.of(source.component())
-                .checkPublishing(subscription.pubsub(), context.app().appId(), topic);
-        return topic;
+    @Override
+    public Mono<Progress> discardAll(String pubsub, String topic) {
+        return change(pubsub, topic, true, DeadLetterQueue::discard);
     }
 
-    /** What happens to each dead letter. */
-    private interface Action {
-        MessageHandler on(Source source, Subscription subscription);
+    private Mono<Progress> change(
+            String pubsub, String topic, boolean isShared, BiFunction<DeadLetterQueue, Runnable, Mono<Void>> action) {
+        return find(pubsub, topic)
+                .flatMap(subscription -> queue(subscription, isShared))
+                .flatMap(queue -> {
+                    AtomicInteger taken = new AtomicInteger();
+                    Mono<Progress> end = inTurn(
+                                    List.of(pubsub, queue.topic()),
+                                    Mono.defer(() -> action.apply(queue, taken::incrementAndGet)))
+                            .then(Mono.fromSupplier(() -> new Progress(taken.get(), true)));
+                    end.subscribe(
+                            done -> LOG.info("{} dead letters of topic {} were taken", done.messages(), topic),
+                            error -> LOG.warn(
+                                    "The dead letters of topic {} remain from the first that failed: {}",
+                                    topic,
+                                    ErrorMessages.of(error)));
+                    return end.timeout(
+                            PATIENCE,
+                            Mono.fromSupplier(() -> new Progress(taken.get(), false)),
+                            context.time().scheduler());
+                });
     }
 
-    private Mono<Progress> take(String pubsub, String topic, Action action) {
-        return find(pubsub, topic).flatMap(subscription -> source(subscription).flatMap(source -> {
-            TimeSource time = context.time();
-            LimitedReceiver receiver = new LimitedReceiver(action.on(source, subscription), time);
-            Mono<Progress> end = source.count(subscription)
-                    .flatMap(count -> receiver.receive(
-                            source.broker(),
-                            source.topic(subscription.deadLetterTopic()),
-                            Subscription.DEAD_LETTER_GROUP,
-                            count))
-                    .then(Mono.fromSupplier(() -> new Progress(receiver.handled(), true)))
-                    .cache();
-            end.subscribe(
-                    done -> LOG.info("{} dead letters of topic {} were taken", done.messages(), topic),
-                    error -> LOG.warn(
-                            "The dead letters of topic {} remain from the first that failed: {}",
-                            topic,
-                            ErrorMessages.of(error)));
-            return end.timeout(
-                    PATIENCE, Mono.fromSupplier(() -> new Progress(receiver.handled(), false)), time.scheduler());
-        }));
+    /** Two changes at a time would requeue each other's dead letters, and both would miss some. */
+    private synchronized Mono<Void> inTurn(List<String> topic, Mono<Void> change) {
+        Sinks.Empty<Void> end = Sinks.empty();
+        Mono<Void> before = changes.getOrDefault(topic, Mono.empty());
+        changes.put(topic, end.asMono());
+        return before.then(change).doFinally(signal -> end.tryEmitEmpty()).cache();
     }
 }

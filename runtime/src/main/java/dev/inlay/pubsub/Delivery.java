@@ -3,6 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.message.MessageHeaders;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -57,6 +58,9 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     @Override
     public Mono<Void> handle(BrokerMessage message) {
+        if (DeadLetterMetadata.isRequeued(message.metadata())) {
+            return Mono.empty();
+        }
         return Mono.defer(() -> deliver(message))
                 .map(DeliveryStatus::rejection)
                 .onErrorResume(error -> {
@@ -78,7 +82,7 @@ final class Delivery implements MessageBroker.MessageHandler {
         String path;
         try {
             event = EventEnvelope.received(message, subscription.pubsub(), isRaw);
-            if (event.isExpired(context.time().now())) {
+            if (event.isExpired(context.time().now()) && !DeadLetterMetadata.isDeadLetter(message.metadata())) {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }

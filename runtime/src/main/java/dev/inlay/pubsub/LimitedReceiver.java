@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -19,6 +20,7 @@ final class LimitedReceiver {
     private static final Duration IDLE = Duration.ofSeconds(3);
 
     private final MessageHandler handler;
+    private final Predicate<BrokerMessage> isLater;
     private final TimeSource time;
     private final AtomicInteger handled = new AtomicInteger();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -27,23 +29,21 @@ final class LimitedReceiver {
     /** Completes when the last message has been handled. */
     private Mono<Void> last = Mono.empty();
 
-    LimitedReceiver(MessageHandler handler, TimeSource time) {
+    /** @param isLater recognizes messages that were published after the count; a partition can deliver them before older ones */
+    LimitedReceiver(MessageHandler handler, Predicate<BrokerMessage> isLater, TimeSource time) {
+        this.isLater = isLater;
         this.handler = handler;
         this.time = time;
-    }
-
-    /** The number of messages whose handlers have completed. */
-    int handled() {
-        return handled.get();
     }
 
     /** Ends after the last message, or fails with the first error of the handler. */
     Mono<Void> receive(MessageBroker broker, String topic, String group, long limit) {
         AtomicLong left = new AtomicLong(limit);
-        MessageHandler limited = message -> Mono.defer(() -> left.getAndDecrement() > 0
-                ? inOrder(handle(message, limit))
-                : Mono.error(new IllegalStateException("it is left for later")));
         Mono<Void> stop = Mono.firstWithSignal(end.asMono(), idle()).cache();
+        // Not before the end: the broker would redeliver the message, and count the attempts.
+        Mono<Void> leave = stop.then(Mono.error(() -> new IllegalStateException("it is left for later")));
+        MessageHandler limited = message -> Mono.defer(
+                () -> !isLater.test(message) && left.getAndDecrement() > 0 ? inOrder(handle(message, limit)) : leave);
         return limit == 0
                 ? Mono.empty()
                 : broker.subscribe(new SubscribeRequest(topic, group, Map.of(), 1, stop), limited)

@@ -54,6 +54,11 @@ public interface MessageBroker extends Component {
         return Mono.empty();
     }
 
+    /** Creates the group of a subscription as {@link #subscribe} would, so that it gets what is published from now on. */
+    default Mono<Void> createGroup(SubscribeRequest subscription) {
+        return createGroup(subscription.topic(), subscription.group());
+    }
+
     /**
      * Counts the messages that a consumer group has not acknowledged.
      *
@@ -65,7 +70,8 @@ public interface MessageBroker extends Component {
     }
 
     /**
-     * Reads the first messages that a consumer group has not acknowledged, and leaves them there.
+     * Reads the first messages that a consumer group has not acknowledged, and leaves them there. The limit can be far
+     * more than fits into memory: a broker reads in pages, as they are requested.
      *
      * @param group empty for the component's own
      * @return nothing if the broker cannot tell

@@ -63,6 +63,10 @@ final class Publisher {
         return new InlayException(PubsubError.NOT_FOUND, PubsubError.NOT_FOUND.text(name), cause);
     }
 
+    String appId() {
+        return appId;
+    }
+
     Mono<Void> publish(PublishRequest request) {
         return Mono.defer(() -> {
             check(request.pubsub(), request.topic(), request.metadata());

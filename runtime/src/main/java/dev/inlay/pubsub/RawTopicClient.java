@@ -29,12 +29,22 @@ public interface RawTopicClient {
      */
     Mono<List<BrokerMessage>> deadLetters(String pubsub, String topic, int limit);
 
+    /** The first messages of the subscription's dead letter topic, also those of other subscriptions. */
+    default Mono<List<BrokerMessage>> allDeadLetters(String pubsub, String topic, int limit) {
+        return deadLetters(pubsub, topic, limit);
+    }
+
     /**
-     * Publishes the dead letters of a subscription again, to the topics that they came from. Each is removed when the broker
+     * Publishes the dead letters of a subscription again, to its topic. Each is removed when the broker
      * has it there. Those that arrive meanwhile stay.
      */
     Mono<Progress> replay(String pubsub, String topic);
 
     /** Removes the dead letters of a subscription. Those that arrive meanwhile stay. */
     Mono<Progress> discard(String pubsub, String topic);
+
+    /** Empties the subscription's dead letter topic: also removes the dead letters of other subscriptions. */
+    default Mono<Progress> discardAll(String pubsub, String topic) {
+        return discard(pubsub, topic);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record Subscription(
     public static final String DEAD_LETTER_GROUP = "inlay-dead-letters";
 
     /** The metadata of a dead letter that says why the application did not accept the event. */
-    public static final String DEAD_LETTER_REASON = "deadLetterReason";
+    public static final String DEAD_LETTER_REASON = DeadLetterMetadata.REASON;
 
     public Subscription {
         routes = List.copyOf(routes);

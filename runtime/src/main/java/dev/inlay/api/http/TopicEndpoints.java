@@ -2,6 +2,8 @@ package dev.inlay.api.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.inlay.api.ApiBackend;
+import dev.inlay.error.CommonError;
+import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.RawTopicClient;
@@ -28,16 +30,31 @@ final class TopicEndpoints implements HttpBlock {
         return List.of(
                 Route.of("ListSubscriptions", "GET", "v1.0-alpha1/subscriptions", this::subscriptions),
                 Route.of("ListDeadLetters", "GET", DEAD_LETTERS, this::deadLetters),
-                Route.of(
-                        "ReplayDeadLetters",
-                        "POST",
-                        DEAD_LETTERS,
-                        call -> progress(topics.replay(pubsub(call), topic(call)))),
-                Route.of(
-                        "DiscardDeadLetters",
-                        "DELETE",
-                        DEAD_LETTERS,
-                        call -> progress(topics.discard(pubsub(call), topic(call)))));
+                Route.of("ReplayDeadLetters", "POST", DEAD_LETTERS, this::replay),
+                Route.of("DiscardDeadLetters", "DELETE", DEAD_LETTERS, this::discard));
+    }
+
+    private Mono<InvokeResponse> replay(Call call) {
+        String pubsub = pubsub(call);
+        if (isForAll(call)) {
+            throw InlayException.of(
+                    CommonError.BAD_REQUEST, "all is 'true' (expected: a replay for each subscription, without all)");
+        }
+        return progress(topics.replay(pubsub, topic(call)));
+    }
+
+    private Mono<InvokeResponse> discard(Call call) {
+        String pubsub = pubsub(call);
+        return progress(isForAll(call) ? topics.discardAll(pubsub, topic(call)) : topics.discard(pubsub, topic(call)));
+    }
+
+    /** Whether the call is for the whole dead letter topic. */
+    private static boolean isForAll(Call call) {
+        String all = call.query("all");
+        if (all != null && !all.equals("true") && !all.equals("false")) {
+            throw InlayException.of(CommonError.BAD_REQUEST, "all is '" + all + "' (expected: true or false)");
+        }
+        return "true".equals(all);
     }
 
     private static String pubsub(Call call) {
@@ -78,7 +95,10 @@ final class TopicEndpoints implements HttpBlock {
 
     private Mono<InvokeResponse> deadLetters(Call call) {
         int limit = call.limit(DEFAULT_MESSAGES);
-        return topics.deadLetters(pubsub(call), topic(call), limit)
+        String pubsub = pubsub(call);
+        return (isForAll(call)
+                        ? topics.allDeadLetters(pubsub, topic(call), limit)
+                        : topics.deadLetters(pubsub, topic(call), limit))
                 .map(found -> Responses.json(200, Json.write(json -> {
                     json.writeStartObject();
                     json.writeArrayFieldStart("messages");

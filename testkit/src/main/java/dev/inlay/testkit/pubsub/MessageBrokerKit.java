@@ -1,12 +1,15 @@
 package dev.inlay.testkit.pubsub;
 
+import static dev.inlay.pubsub.Subscription.DEAD_LETTER_GROUP;
 import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inlay.component.Component;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
@@ -253,6 +257,60 @@ public abstract class MessageBrokerKit implements ComponentRules {
         FailoverCheck.run(Objects.requireNonNull(failover), broker(), Mono.defer(() -> broker().publish(after)));
 
         eventually(() -> assertThat(received).contains("before", "after"));
+    }
+
+    @Test
+    void many_and_large_waiting_messages_can_be_read() {
+        await(broker().createGroup(topic, "later"));
+        assumeTrue(canPeek() && await(broker().countWaiting(topic, "later")) != null, "the broker cannot peek");
+        // More bytes and more messages than a page has.
+        List<Integer> sizes =
+                IntStream.range(0, 120).mapToObj(i -> i < 12 ? 400_000 + i : i).toList();
+        sizes.forEach(size -> await(broker().publish(
+                        new BrokerMessage(topic, new byte[size], Map.of(BrokerMessage.KEY, "one partition")))));
+
+        assertThat(await(broker().peek(topic, "later", Integer.MAX_VALUE)
+                        .map(message -> message.data().length)
+                        .collectList()))
+                .isEqualTo(sizes);
+    }
+
+    @Test
+    void dead_letters_in_a_shared_topic_are_discarded_and_replayed_for_one_subscription() throws Exception {
+        String orders = topic + "-orders";
+        String payments = topic + "-payments";
+        await(broker().createGroup(topic, DEAD_LETTER_GROUP));
+        assumeTrue(await(broker().countWaiting(topic, DEAD_LETTER_GROUP)) != null, "the broker keeps no dead letters");
+        try (RejectingApplication application =
+                new RejectingApplication(createBroker(), topic, List.of(orders, payments))) {
+            for (int i = 1; i <= 3; i++) {
+                application.reject(payments, "payment-" + i);
+                application.reject(orders, "order-" + i);
+            }
+            RawTopicClient letters = application.deadLetters();
+            assertThat(await(letters.deadLetters(PUBSUB, orders, 10)))
+                    .extracting(BrokerMessage::key)
+                    .containsExactlyInAnyOrderElementsOf(
+                            canPeek() ? List.of("order-1", "order-2", "order-3") : List.of());
+
+            await(letters.discard(PUBSUB, orders));
+            // The payments have no subscriber, and had none.
+            await(letters.replay(PUBSUB, payments));
+
+            eventually(
+                    () -> assertThat(await(broker().countWaiting(payments, ""))).isEqualTo(3));
+            eventually(() -> assertThat(await(broker().countWaiting(topic, DEAD_LETTER_GROUP)))
+                    .isZero());
+        }
+        List<BrokerMessage> replayed = new CopyOnWriteArrayList<>();
+        subscribe(SubscribeRequest.of(payments), message -> Mono.fromRunnable(() -> replayed.add(message)));
+        eventually(() -> assertThat(replayed)
+                .extracting(BrokerMessage::key)
+                .containsExactlyInAnyOrder("payment-1", "payment-2", "payment-3"));
+        assertThat(replayed).allSatisfy(message -> {
+            assertThat(text(message)).doesNotContain("expiration");
+            assertThat(message.metadata()).doesNotContainKeys("ttlInSeconds", "deadLetterReason");
+        });
     }
 
     @Test

@@ -206,6 +206,12 @@ final class KafkaBroker implements MessageBroker {
                 .then();
     }
 
+    /** A new group that starts with the oldest message misses nothing, and offsets would make it skip the older ones. */
+    @Override
+    public Mono<Void> createGroup(SubscribeRequest subscription) {
+        return settings.startsWithOldest() ? Mono.empty() : createGroup(subscription.topic(), subscription.group());
+    }
+
     /**
      * The name of a group in Kafka, where it is for all topics. While it has members, only they can commit offsets, so each
      * dead letter topic needs a group of its own.
@@ -227,8 +233,10 @@ final class KafkaBroker implements MessageBroker {
 
     @Override
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
-        return call(open -> waiting.read(open.offsets().places(topic, groupOf(topic, group), time.now()), limit))
-                .flatMapIterable(found -> found)
+        return call(open -> waiting.page(open.offsets().places(topic, groupOf(topic, group), time.now()), limit))
+                .expand(page -> page.rest().isEmpty() ? Mono.empty() : call(open -> waiting.page(page.rest(), limit)))
+                .concatMapIterable(WaitingMessages.Page::records, 1)
+                .take(limit)
                 .map(settings.format()::read);
     }
 

@@ -14,11 +14,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.Header;
 
 /** Reads what waits for a group, without being a member. */
 final class WaitingMessages {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private static final int PAGE_BYTES = 4 << 20;
 
     private final KafkaSettings settings;
     private final TimeSource time;
@@ -29,30 +32,46 @@ final class WaitingMessages {
     }
 
     /**
+     * Some messages in the order of their timestamps.
+     *
+     * @param rest where the next page begins; empty if there is none
+     */
+    record Page(List<ConsumerRecord<byte[], byte[]>> records, Map<TopicPartition, Place> rest) {}
+
+    /**
      * The oldest messages. Blocks.
      *
      * @param places where the group is
      */
     List<ConsumerRecord<byte[], byte[]>> read(Map<TopicPartition, Place> places, int limit) {
+        return read(places, limit, Long.MAX_VALUE).records();
+    }
+
+    /** The same, but it reads no more after 4 MiB. */
+    Page page(Map<TopicPartition, Place> places, int limit) {
+        return read(places, limit, PAGE_BYTES);
+    }
+
+    private Page read(Map<TopicPartition, Place> places, int limit, long maxBytes) {
         Map<TopicPartition, Place> unread = new HashMap<>(places);
         unread.values().removeIf(place -> place.waiting() == 0);
         if (unread.isEmpty()) {
-            return List.of();
+            return new Page(List.of(), Map.of());
         }
         try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings.consumer())) {
             consumer.assign(unread.keySet());
             unread.forEach((partition, place) -> consumer.seek(partition, place.start()));
-            return read(consumer, unread, limit);
+            return read(consumer, unread, limit, maxBytes);
         }
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> read(
-            Consumer<byte[], byte[]> consumer, Map<TopicPartition, Place> unread, int limit) {
+    private Page read(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Place> unread, int limit, long maxBytes) {
         List<ConsumerRecord<byte[], byte[]>> found = List.of();
         // Offsets have gaps, so they do not tell how many records were read.
         Map<TopicPartition, Integer> counts = new HashMap<>();
         long start = time.nanoTime();
-        while (!unread.isEmpty()) {
+        long bytes = 0;
+        while (!unread.isEmpty() && bytes < maxBytes) {
             if (time.since(start).compareTo(LIMIT) >= 0) {
                 throw new TimeoutException("the records of " + unread.keySet() + " could not be read");
             }
@@ -62,6 +81,7 @@ final class WaitingMessages {
                 List<ConsumerRecord<byte[], byte[]>> next = records.records(partition);
                 int count = Math.min(next.size(), limit - counts.getOrDefault(partition, 0));
                 all.addAll(next.subList(0, count));
+                bytes += next.stream().mapToLong(WaitingMessages::size).sum();
                 counts.merge(partition, count, Integer::sum);
             }
             found = all.stream()
@@ -74,6 +94,15 @@ final class WaitingMessages {
                                     >= entry.getValue().end());
             consumer.assign(unread.keySet());
         }
-        return found;
+        unread.replaceAll((partition, place) -> new Place(consumer.position(partition), place.end()));
+        return new Page(found, found.size() < limit ? unread : Map.of());
+    }
+
+    private static long size(ConsumerRecord<byte[], byte[]> record) {
+        long size = (long) Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
+        for (Header header : record.headers()) {
+            size += (long) header.key().length() + (header.value() == null ? 0 : header.value().length);
+        }
+        return size;
     }
 }

@@ -12,7 +12,7 @@ package dev.inlay.component.postgres;
  * @param delete removes messages that are done
  * @param postpone sets when messages can be taken again
  * @param count counts the messages of a group
- * @param peek reads the first messages of a group
+ * @param peek reads the messages of a group after an id: at most 100, and no more after 1 MiB
  * @param expire removes messages whose time to live has passed, which matters for groups without members
  */
 record MessageStatements(
@@ -104,6 +104,13 @@ record MessageStatements(
             from :messages where group_id = (select id from :groups where topic = $1 and name = $2)
             and (expires_at is null or expires_at > now())""";
 
+    private static final String PEEK = """
+            select id, metadata, data from (
+              select id, metadata, data, sum(octet_length(data) + octet_length(metadata)) over (
+                order by id rows between unbounded preceding and 1 preceding) as bytes_before
+            """ + OF_GROUP + " and id > $4 order by id limit least($3, 100)) page"
+            + " where coalesce(bytes_before, 0) < 1048576 order by id";
+
     private static final String EXPIRE = """
             delete from :messages where ctid = any(array(
               select ctid from :messages where expires_at <= now() and (due_at is null or due_at <= now())
@@ -117,7 +124,7 @@ record MessageStatements(
                 in(schema, DELETE),
                 in(schema, POSTPONE),
                 in(schema, "select count(*) " + OF_GROUP),
-                in(schema, "select metadata, data " + OF_GROUP + " order by id limit $3"),
+                in(schema, PEEK),
                 in(schema, EXPIRE));
     }
 

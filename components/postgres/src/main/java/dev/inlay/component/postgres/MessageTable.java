@@ -4,6 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.postgres.ByteArraysCodec.ByteArrays;
 import dev.inlay.component.postgres.Run.Entry;
+import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.pubsub.BrokerMessage;
 import io.r2dbc.spi.Readable;
 import io.r2dbc.spi.Statement;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
@@ -146,12 +148,21 @@ final class MessageTable {
                 .map(rows -> rows.get(0));
     }
 
-    Mono<List<BrokerMessage>> peek(String topic, String group, int limit) {
-        return database.query(
-                sql.peek(),
-                statement -> statement.bind(0, topic).bind(1, group).bind(2, limit),
-                row -> message(topic, row, 0));
+    Flux<BrokerMessage> peek(String topic, String group, int limit) {
+        return Pages.read(
+                        limit,
+                        (WaitingRow last) -> database.query(
+                                sql.peek(),
+                                statement -> statement
+                                        .bind(0, topic)
+                                        .bind(1, group)
+                                        .bind(2, limit)
+                                        .bind(3, last == null ? 0L : last.id()),
+                                row -> new WaitingRow(get(row, 0, Long.class), message(topic, row, 1))))
+                .map(WaitingRow::message);
     }
+
+    private record WaitingRow(long id, BrokerMessage message) {}
 
     /** Deletes messages whose time to live has passed. */
     Mono<Void> expire() {

@@ -158,7 +158,7 @@ final class PostgresBroker implements MessageBroker {
 
     @Override
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
-        return table.peek(topic, groupOrOwn(group), limit).flatMapIterable(messages -> messages);
+        return table.peek(topic, groupOrOwn(group), limit);
     }
 
     private String groupOrOwn(String group) {

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.deadletter.Pages;
 import io.lettuce.core.Consumer;
 import io.lettuce.core.Limit;
 import io.lettuce.core.Range;
@@ -27,6 +28,24 @@ import reactor.core.publisher.Mono;
 record ConsumerGroup(RedisConnection link, String topic, String name) {
 
     private static final int PAGE = 1000;
+
+    /** Small, because the sizes of messages are not known before they are read. */
+    private static final int PEEK_PAGE = 4;
+
+    /** Trims the topic by a strategy and a threshold, unless a message is pending or not delivered yet. */
+    private static final String TRIM_IF_DONE = """
+            if redis.call('EXISTS', KEYS[1]) == 0 then return 0 end
+            for _, group in ipairs(redis.call('XINFO', 'GROUPS', KEYS[1])) do
+              local field = {}
+              for i = 1, #group, 2 do field[group[i]] = group[i + 1] end
+              if field['name'] == ARGV[1] then
+                local last = field['last-delivered-id']
+                local rest = redis.call('XRANGE', KEYS[1], last, '+', 'COUNT', 2)
+                if field['pending'] > 0 or (#rest > 0 and rest[#rest][1] ~= last) then return 0 end
+              end
+            end
+            return redis.call('XTRIM', KEYS[1], ARGV[2], '~', ARGV[3])
+            """;
 
     /** The number of waiting messages, and the last one that was delivered. Servers before Redis 7 have no lag. */
     private static final String STATUS = """
@@ -96,11 +115,14 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
 
     /** The first messages that are pending or not delivered yet. */
     Flux<StreamMessage<String, byte[]>> peek(int limit) {
-        Flux<StreamMessage<String, byte[]>> pending =
-                pending("-", limit).flatMapIterable(page -> page).concatMap(message -> find(message.getId()));
+        Flux<StreamMessage<String, byte[]>> pending = Pages.read(
+                        limit, (PendingMessage last) -> pending(last == null ? "-" : after(last.getId()), PAGE))
+                .concatMap(message -> find(message.getId()), 0);
         Flux<StreamMessage<String, byte[]>> others = status().map(
                         status -> new String((byte[]) status.get(1), StandardCharsets.US_ASCII))
-                .flatMapMany(last -> range(after(last), "+", limit));
+                .flatMapMany(delivered -> Pages.read(limit, (StreamMessage<String, byte[]> last) -> range(
+                                after(last == null ? delivered : last.getId()), "+", PEEK_PAGE)
+                        .collectList()));
         return pending.concatWith(others).take(limit);
     }
 
@@ -164,6 +186,11 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
     /** Deletes consumers that have neither messages nor read for some time. */
     Mono<Void> clean(Duration unusedFor) {
         return run(CLEAN, List.of(bytes(name), millis(unusedFor)));
+    }
+
+    /** Trims the topic as {@code XTRIM} does, but only if no message waits for this group. */
+    Mono<Void> trimIfDone(String strategy, String threshold) {
+        return run(TRIM_IF_DONE, List.of(bytes(name), bytes(strategy), bytes(threshold)));
     }
 
     private Mono<Void> run(String script, List<byte[]> arguments) {

@@ -1,9 +1,11 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.pubsub.Subscription;
 import io.lettuce.core.XAddArgs;
 import io.lettuce.core.resource.ClientResources;
 import java.time.Duration;
@@ -37,6 +39,9 @@ final class RedisBroker implements MessageBroker {
 
     /** The ends of the subscriptions. */
     private final Set<Mono<Void>> subscriptions = ConcurrentHashMap.newKeySet();
+
+    /** Ordinary events in these topics must not trim them either. */
+    private final Set<String> deadLetterTopics = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable RedisConnection link;
 
@@ -103,6 +108,11 @@ final class RedisBroker implements MessageBroker {
         return Mono.defer(() -> {
                     RedisConnection opened = link();
                     Object[] fields = format.write(message);
+                    if (DeadLetterMetadata.isDeadLetter(message.metadata())
+                            || deadLetterTopics.contains(message.topic())) {
+                        return trimDeadLetters(message.topic())
+                                .then(opened.run(commands -> commands.xadd(message.topic(), new XAddArgs(), fields)));
+                    }
                     return opened.run(commands -> commands.xadd(message.topic(), trimming(), fields));
                 })
                 .onErrorMap(failures::ofBroker);
@@ -114,10 +124,22 @@ final class RedisBroker implements MessageBroker {
         if (settings.maxLength() > 0) {
             arguments.maxlen(settings.maxLength()).approximateTrimming();
         } else if (!settings.retention().isZero()) {
-            long oldest = context.time().now().minus(settings.retention()).toEpochMilli();
-            arguments.minId(oldest + "-1").approximateTrimming();
+            arguments.minId(oldestId()).approximateTrimming();
         }
         return arguments;
+    }
+
+    /** The limits must not delete dead letters that wait. */
+    private Mono<Void> trimDeadLetters(String topic) {
+        ConsumerGroup keeper = group(topic, Subscription.DEAD_LETTER_GROUP);
+        if (settings.maxLength() > 0) {
+            return keeper.trimIfDone("MAXLEN", Long.toString(settings.maxLength()));
+        }
+        return settings.retention().isZero() ? Mono.empty() : keeper.trimIfDone("MINID", oldestId());
+    }
+
+    private String oldestId() {
+        return context.time().now().minus(settings.retention()).toEpochMilli() + "-1";
     }
 
     @Override
@@ -155,6 +177,9 @@ final class RedisBroker implements MessageBroker {
 
     @Override
     public Mono<Void> createGroup(String topic, String group) {
+        if (group.equals(Subscription.DEAD_LETTER_GROUP)) {
+            deadLetterTopics.add(topic);
+        }
         return Mono.defer(() -> group(topic, group).create()).onErrorMap(failures::ofBroker);
     }
 

@@ -1,6 +1,7 @@
 package dev.inlay.component.sqlite.pubsub;
 
 import dev.inlay.component.sqlite.SqliteDatabase;
+import dev.inlay.pubsub.Subscription;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -34,6 +35,9 @@ final class MessageTables {
     private static final String OF_GROUP =
             " FROM deliveries d JOIN messages m ON m.id = d.message WHERE d.topic = ? AND d.name = ?"
                     + " AND (m.expires IS NULL OR m.expires > ?)";
+
+    private static final int PAGE_ROWS = 100;
+    private static final int PAGE_BYTES = 1 << 20;
 
     /** A stored message. */
     record Row(long id, byte[] data, String metadata) {}
@@ -110,15 +114,26 @@ final class MessageTables {
                 limit);
     }
 
-    /** The first messages of a group, also those that somebody is handling. */
-    static List<Row> waiting(Connection connection, Group group, long now, int limit) throws SQLException {
-        return rows(
-                connection,
-                "SELECT m.id, m.data, m.metadata" + OF_GROUP + " ORDER BY d.message LIMIT ?",
-                group.topic(),
-                group.name(),
-                now,
-                limit);
+    /** A page of a group's messages after this id, also those that somebody is handling. */
+    static List<Row> waiting(Connection connection, Group group, long now, long after, int limit) throws SQLException {
+        List<Row> page = new ArrayList<>();
+        try (PreparedStatement statement = prepare(
+                        connection,
+                        "SELECT m.id, m.data, m.metadata" + OF_GROUP + " AND d.message > ? ORDER BY d.message LIMIT ?",
+                        group.topic(),
+                        group.name(),
+                        now,
+                        after,
+                        Math.min(limit, PAGE_ROWS));
+                ResultSet rows = statement.executeQuery()) {
+            long bytes = 0;
+            while (bytes < PAGE_BYTES && rows.next()) {
+                Row row = new Row(rows.getLong(1), rows.getBytes(2), rows.getString(3));
+                bytes += (long) row.data().length + row.metadata().length();
+                page.add(row);
+            }
+        }
+        return page;
     }
 
     static long countWaiting(Connection connection, Group group, long now) throws SQLException {
@@ -176,13 +191,20 @@ final class MessageTables {
                 message);
     }
 
-    /** Deletes messages that have expired or are too old: nobody may come for them any more. */
+    /** Deletes messages that have expired or are too old: nobody may come for them any more. Dead letters are never too old. */
     static void cleanUp(Connection connection, long now, Duration retention) throws SQLException {
+        long oldest = now - retention.toMillis();
         update(
                 connection,
-                "DELETE FROM messages WHERE expires <= ? OR published <= ?",
+                "DELETE FROM deliveries WHERE name <> ? AND message IN (SELECT id FROM messages WHERE published <= ?)",
+                Subscription.DEAD_LETTER_GROUP,
+                oldest);
+        update(
+                connection,
+                "DELETE FROM messages WHERE expires <= ?"
+                        + " OR (published <= ? AND NOT EXISTS (SELECT 1 FROM deliveries WHERE message = id))",
                 now,
-                now - retention.toMillis());
+                oldest);
         update(connection, "DELETE FROM deliveries WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = message)");
     }
 

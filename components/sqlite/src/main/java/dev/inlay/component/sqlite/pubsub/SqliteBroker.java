@@ -6,6 +6,7 @@ import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
@@ -134,9 +135,10 @@ final class SqliteBroker implements MessageBroker {
 
     @Override
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
-        return transactions
-                .read(connection -> MessageTables.waiting(connection, group(topic, group), now(), limit))
-                .flatMapIterable(rows -> rows)
+        return Pages.read(
+                        limit,
+                        (Row last) -> transactions.read(connection -> MessageTables.waiting(
+                                connection, group(topic, group), now(), last == null ? 0 : last.id(), limit)))
                 .map(row -> message(topic, row));
     }
 

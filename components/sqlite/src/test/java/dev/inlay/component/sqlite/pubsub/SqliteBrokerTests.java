@@ -8,6 +8,7 @@ import dev.inlay.component.sqlite.ShiftedClock;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import java.nio.charset.StandardCharsets;
@@ -107,6 +108,22 @@ class SqliteBrokerTests {
                         .map(SqliteBrokerTests::text)
                         .collectList()))
                 .containsExactly("long");
+    }
+
+    @Test
+    void deadLettersOutliveTheRetention() {
+        MessageBroker broker = broker();
+        await(broker.createGroup("orders", ""));
+        await(broker.createGroup("orders", Subscription.DEAD_LETTER_GROUP));
+        await(broker.publish(message("old", Map.of())));
+
+        clock.putForward(Duration.ofDays(8));
+        MessageBroker next = broker();
+
+        await().atMost(Calls.TIMEOUT).until(() -> Long.valueOf(0).equals(await(next.countWaiting("orders", ""))));
+        assertThat(await(next.peek("orders", Subscription.DEAD_LETTER_GROUP, 10).collectList()))
+                .extracting(SqliteBrokerTests::text)
+                .containsExactly("old");
     }
 
     @Test

@@ -1,0 +1,35 @@
+package dev.inlay.internal.deadletter;
+
+import java.util.List;
+import java.util.Map;
+
+/** The metadata that the runtime adds to a dead letter. A broker keeps them, also if it drops other metadata. */
+public final class DeadLetterMetadata {
+
+    /** Why the application did not accept the event. */
+    public static final String REASON = "deadLetterReason";
+
+    /** The app id of the subscription. Dead letters of Dapr and of older releases have none. */
+    public static final String APP_ID = "deadLetterAppId";
+
+    /** The topic of the subscription. */
+    public static final String SOURCE_TOPIC = "deadLetterSourceTopic";
+
+    /** Marks a copy that only keeps a dead letter in its topic. The value identifies the replay or discard that made it. */
+    public static final String REQUEUED = "deadLetterRequeued";
+
+    /** All of them. */
+    public static final List<String> NAMES = List.of(REASON, APP_ID, SOURCE_TOPIC, REQUEUED);
+
+    private DeadLetterMetadata() {}
+
+    /** Whether the message is a dead letter, to which no time to live and no trimming applies. */
+    public static boolean isDeadLetter(Map<String, String> metadata) {
+        return metadata.containsKey(REASON);
+    }
+
+    /** Whether the subscribers of the dead letter topic have got this message before. */
+    public static boolean isRequeued(Map<String, String> metadata) {
+        return metadata.containsKey(REQUEUED);
+    }
+}

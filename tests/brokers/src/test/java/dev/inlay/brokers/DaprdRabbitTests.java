@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
 /** A daprd and the RabbitMQ component share a queue. Needs the environment variable DAPR_BIN. */
+@ExtendWith(SharedRabbit.class)
 class DaprdRabbitTests {
 
     private static final int MESSAGES = 200;
@@ -39,15 +40,8 @@ class DaprdRabbitTests {
     private final List<String> ours = new CopyOnWriteArrayList<>();
 
     @BeforeAll
-    static void startServer(@TempDir Path folder) throws IOException {
-        server = RabbitServer.start(folder);
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
+    static void useServer(RabbitServer shared) {
+        server = shared;
     }
 
     static Stream<Arguments> settings() {

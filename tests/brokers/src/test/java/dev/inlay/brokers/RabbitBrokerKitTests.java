@@ -3,26 +3,17 @@ package dev.inlay.brokers;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(SharedRabbit.class)
 class RabbitBrokerKitTests extends MessageBrokerKit {
 
     private static RabbitServer server;
 
     @BeforeAll
-    static void startServer(@TempDir Path folder) throws IOException {
-        server = RabbitServer.start(folder);
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
+    static void useServer(RabbitServer shared) {
+        server = shared;
     }
 
     @Override

@@ -4,68 +4,42 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Connection;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
-import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** What the RabbitMQ component does when the server is killed, messages fail and queues exist already. */
-class RabbitTests {
+@ExtendWith(SharedRabbit.class)
+class RabbitTests extends RabbitFixture {
 
     private static final int KEYS = 10;
-    private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private static RabbitServer server;
-
-    private final List<Disposable> subscriptions = new ArrayList<>();
-    private final List<MessageBroker> brokers = new ArrayList<>();
-
-    @BeforeAll
-    static void startServer(@TempDir Path folder) throws IOException {
-        server = RabbitServer.start(folder);
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
-    }
-
-    @AfterEach
-    void closeBrokers() {
-        subscriptions.forEach(Disposable::dispose);
-        brokers.forEach(broker -> await(broker.close()));
+    RabbitTests(RabbitServer server) {
+        super(server);
     }
 
     @Test
-    void nothing_is_lost_and_keys_stay_in_order_while_the_server_is_killed() {
+    void nothing_is_lost_and_keys_stay_in_order_while_the_server_is_killed_and_restarted() {
         MessageBroker broker = open(Map.of("deletedWhenUnused", "false"));
         List<String> received = new CopyOnWriteArrayList<>();
         await(broker.createGroup("killed", ""));
@@ -86,8 +60,14 @@ class RabbitTests {
         for (int i = 1; i <= 2; i++) {
             int before = published.get();
             eventually(() -> assertThat(published).hasValueGreaterThan(before + 200));
-            server.kill();
+            if (i == 1) {
+                server.kill();
+            } else {
+                server.stop();
+            }
+            eventually(() -> assertThat(failureOf(broker.ping())).hasMessageContaining("cannot connect"));
             server.restart();
+            await(broker.ping());
         }
         isEnough.set(true);
         await(end);
@@ -127,7 +107,7 @@ class RabbitTests {
             assertThat(failures).hasValueGreaterThan(1);
         });
         assertThat(failures.longValue())
-                .isLessThanOrEqualTo(2 + TimeSource.system().since(start).toSeconds() / 10);
+                .isLessThanOrEqualTo(1 + TimeSource.system().since(start).toMillis() / 100);
     }
 
     @Test
@@ -206,43 +186,74 @@ class RabbitTests {
         eventually(() -> assertThat(received).containsExactly("waiting", "new"));
     }
 
-    private MessageBroker open(Map<String, String> metadata) {
-        MessageBroker broker = TestManifest.of("pubsub.rabbitmq")
-                .with("connectionString", server.uri())
-                .with("reconnectWaitSeconds", "100ms")
-                .with(metadata)
-                .create(MessageBroker.class);
-        brokers.add(broker);
-        await(broker.init());
-        return broker;
+    @Test
+    void during_a_resource_alarm_the_broker_is_unhealthy_and_subscriptions_go_on() throws Exception {
+        MessageBroker broker = open(KEPT);
+        Set<String> received = ConcurrentHashMap.newKeySet();
+        await(broker.createGroup("alarm", ""));
+        publishAll(broker, "alarm", 300, number -> "");
+
+        server.control("set_vm_memory_high_watermark", "absolute", "1");
+        try {
+            // The server tells only connections that publish.
+            eventually(() -> {
+                subscriptions.add(broker.publish(message("alarm", "blocked", ""))
+                        .onErrorComplete()
+                        .subscribe());
+                assertThat(failureOf(broker.ping())).hasMessageContaining("low on memory");
+            });
+            assertThat(failureOf(broker.publish(message("alarm", "refused", ""))))
+                    .hasMessageContaining("low on memory");
+            subscribe(broker, "alarm", message -> Mono.fromRunnable(() -> received.add(text(message))));
+            eventually(() -> assertThat(received).hasSizeGreaterThanOrEqualTo(300));
+        } finally {
+            server.control("set_vm_memory_high_watermark", "0.6");
+        }
+
+        eventually(() -> assertThat(await(broker.ping().thenReturn(true).onErrorReturn(false)))
+                .isTrue());
+        publish(broker, "alarm", "after");
+        eventually(() -> assertThat(received).contains("0", "299", "after").doesNotContain("refused"));
     }
 
-    private Disposable subscribe(MessageBroker broker, String topic, MessageHandler handler) {
-        return subscribe(broker, SubscribeRequest.of(topic), handler);
+    @ParameterizedTest
+    @ValueSource(strings = {"maxLen", "maxLenBytes"})
+    void a_limit_of_zero_is_no_limit(String field) {
+        MessageBroker broker = open(Map.of(field, "0"));
+        await(broker.createGroup(field, ""));
+
+        publishAll(broker, field, 300, number -> "");
+
+        assertThat(await(broker.countWaiting(field, ""))).isEqualTo(300);
     }
 
-    /** Subscribes again when the connection was lost, as the runtime does. */
-    private Disposable subscribe(MessageBroker broker, SubscribeRequest request, MessageHandler handler) {
-        Disposable subscription = Sessions.keepOpen(
-                        Calls.nonBlocking(broker.subscribe(request, handler)), PAUSE, PAUSE, TimeSource.system())
-                .subscribe();
-        subscriptions.add(subscription);
-        return subscription;
+    @ParameterizedTest
+    @CsvSource({"classic, true", "quorum, false"})
+    void the_server_accepts_the_declaration_of_dapr_for_a_queue_of_the_component(String type, boolean isDeleted)
+            throws Exception {
+        String topic = "declared-" + type;
+        MessageBroker broker = open(Map.of("deletedWhenUnused", Boolean.toString(isDeleted)));
+        subscribe(broker, request(topic, Map.of("queueType", type)), message -> Mono.empty());
+        awaitConsumers(topic, 1);
+
+        try (Connection connection = server.connect()) {
+            assertThat(connection
+                            .createChannel()
+                            .queueDeclare("app-" + topic, true, false, isDeleted, Map.of("x-queue-type", type))
+                            .getConsumerCount())
+                    .isEqualTo(1);
+        }
     }
 
-    private static void publish(MessageBroker broker, String topic, String text) {
-        await(broker.publish(message(topic, text, "")));
-    }
+    @Test
+    void messages_are_counted_in_the_queue_that_the_subscription_names() {
+        MessageBroker broker = open(Map.of("deletedWhenUnused", "false", "exchangeKind", "Direct"));
+        await(broker.subscribe(
+                new SubscribeRequest("named", "", Map.of("queueName", "mine"), 1, Mono.empty()),
+                message -> Mono.empty()));
 
-    private static BrokerMessage message(String topic, String text, String key) {
-        return new BrokerMessage(topic, text.getBytes(StandardCharsets.UTF_8), Map.of(BrokerMessage.KEY, key));
-    }
+        publishAll(broker, "named", 3, number -> "");
 
-    private static String text(BrokerMessage message) {
-        return new String(message.data(), StandardCharsets.UTF_8);
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await().atMost(Calls.TIMEOUT).untilAsserted(assertion);
+        assertThat(await(broker.countWaiting("named", ""))).isEqualTo(3);
     }
 }

@@ -5,194 +5,289 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.inlay.component.rabbitmq.Unsettled.Entry;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.DeliveryEngine;
+import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
-import dev.inlay.pubsub.OrderedHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /**
- * One subscription: a channel with a consumer. The server delivers as many messages as may be handled at a time, and another
- * one for each that is settled. When the channel is closed, it delivers the unsettled ones again.
+ * One subscription: a channel whose deliveries go to a {@link DeliveryEngine}. When the channel is closed, the server delivers the
+ * unsettled messages again.
+ *
+ * <p>Messages that wait for a retry use up the prefetch of their consumer, which cannot be changed. So that other keys go on, a
+ * new consumer on the same channel takes its place. With a single active consumer that would hand the queue to another instance
+ * while this one holds messages; there the subscription starts again with a larger prefetch.
  */
 final class Consumption {
 
     private static final Logger LOG = LoggerFactory.getLogger(Consumption.class);
 
-    /** The pause before a message whose handler failed goes back to its queue, which delivers it at once. */
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration TICK = Duration.ofSeconds(2);
 
-    /** The same for a message that has been delivered before. */
-    private static final Duration NEXT_PAUSE = Duration.ofSeconds(10);
-
-    private final RabbitConnection connection;
-    private final Topology topology;
-    private final TimeSource time;
-    private final SubscribeRequest request;
-    private final OrderedHandler handler;
-    private final Disposable.Swap stopping = Disposables.swap();
-
-    private volatile boolean isStopping;
-
-    /** Belongs to tasks of the connection. */
-    private @Nullable Channel channel;
-
-    Consumption(
-            RabbitConnection connection,
+    /** What a subscription consists of. */
+    record Setup(
             Topology topology,
+            RabbitPublisher publisher,
             TimeSource time,
+            QueuePlan queue,
             SubscribeRequest request,
-            MessageHandler handler) {
-        this.connection = connection;
-        this.topology = topology;
-        this.time = time;
-        this.request = request;
-        this.handler = new OrderedHandler(handler, time, request.batchSize(), request.stop());
+            MessageHandler handler) {}
+
+    private final Setup setup;
+    private final RabbitConnection connection;
+    private final RabbitSettings settings;
+    private final DeliverySettings delivery;
+    private final Handling handling;
+    private final DeliveryEngine<Entry> engine;
+    private final Sinks.Empty<Void> lost = Sinks.empty();
+    private final Disposable.Composite background = Disposables.composite();
+    private final AtomicBoolean isCheckDue = new AtomicBoolean();
+
+    /** The prefetch to start again with; 0 if the subscription is not to start again. */
+    private volatile int nextPrefetch;
+
+    // These belong to tasks of the connection.
+    private @Nullable Channel channel;
+    private @Nullable Unsettled unsettled;
+    private @Nullable QuorumReturns returns;
+    private String consumer = "";
+    private int prefetch;
+
+    private Consumption(Setup setup, int leastPrefetch) {
+        this.setup = setup;
+        this.connection = setup.topology().connection();
+        this.settings = setup.topology().settings();
+        this.delivery = settings.delivery(setup.request());
+        this.prefetch = Math.max(leastPrefetch, settings.prefetch(delivery));
+        this.handling =
+                new Handling(settings, setup.request(), setup.handler(), setup.time(), this::settle, this::changed);
+        this.engine = new DeliveryEngine<>(
+                delivery, handling, handling::handle, setup.time(), setup.time().scheduler()::schedule);
     }
 
-    private record Delivery(long tag, boolean isRepeated, BrokerMessage message) {}
+    /** Ends when the subscription was stopped and its handlers have finished, or fails when the connection is lost. */
+    static Mono<Void> run(Setup setup) {
+        return run(setup, 0, null);
+    }
 
-    /** Ends when the subscription was stopped and all messages are settled, or fails when the connection is lost. */
-    Mono<Void> run() {
-        return Flux.<Delivery>create(deliveries -> connection.execute(() -> start(deliveries)))
-                .flatMap(this::handle, Integer.MAX_VALUE)
-                .then();
+    private static Mono<Void> run(Setup setup, int leastPrefetch, @Nullable Consumption previous) {
+        return Mono.usingWhen(
+                Mono.fromSupplier(() -> new Consumption(setup, leastPrefetch)),
+                consumption -> consumption.deliver(previous),
+                consumption -> consumption.connection.call(() -> {
+                    consumption.close();
+                    return null;
+                }));
+    }
+
+    private Mono<Void> deliver(@Nullable Consumption previous) {
+        background.add(setup.request().stop().subscribe(done -> {}, error -> {}, handling::stop));
+        execute(() -> {
+            start();
+            // Only now, or an auto-delete queue would be without a consumer.
+            if (previous != null) {
+                previous.close();
+            }
+        });
+        return Mono.firstWithSignal(lost.asMono(), engine.run())
+                .then(Mono.defer(() ->
+                        nextPrefetch == 0 || handling.isStopping() ? Mono.empty() : run(setup, nextPrefetch, this)));
+    }
+
+    private interface Task {
+        void run() throws IOException;
+    }
+
+    /** Runs a task of the connection, unless the subscription has ended. Its failure ends the subscription. */
+    private void execute(Task task) {
+        connection.execute(() -> {
+            try {
+                if (!background.isDisposed()) {
+                    task.run();
+                }
+            } catch (IOException | RuntimeException e) {
+                background.dispose();
+                lost.tryEmitError(RabbitConnection.explained(e));
+            }
+        });
+    }
+
+    private void start() throws IOException {
+        setup.topology().declareQueue(setup.queue());
+        Channel opened = connection.open().createChannel();
+        channel = opened;
+        opened.addShutdownListener(this::ended);
+        unsettled = new Unsettled(opened, setup.time());
+        returns = connection.hasVersion(4, 0) ? new QuorumReturns() : null;
+        consume(prefetch);
+        background.add(setup.request()
+                .stop()
+                .subscribe(done -> {}, error -> {}, () -> execute(() -> opened.basicCancel(consumer))));
+        long tick = Math.min(TICK.toMillis(), settings.consumerTimeout().toMillis() / 10);
+        background.add(Mono.delay(Duration.ofMillis(tick), setup.time().scheduler())
+                .repeat()
+                .subscribe(number -> execute(this::tick)));
+    }
+
+    private void consume(int count) throws IOException {
+        Channel open = Objects.requireNonNull(channel);
+        open.basicQos(count);
+        consumer = open.basicConsume(setup.queue().name(), false, new Receiver(open));
+        prefetch = count;
     }
 
     /** Returns what is not settled to the queue. */
-    Mono<Void> close() {
-        stopping.dispose();
-        return connection.call(() -> {
-            if (channel != null) {
-                channel.abort();
-            }
-            return null;
-        });
+    private void close() throws IOException {
+        background.dispose();
+        if (channel != null) {
+            channel.abort();
+        }
     }
 
-    private void start(FluxSink<Delivery> deliveries) {
-        if (deliveries.isCancelled()) {
+    private void ended(ShutdownSignalException signal) {
+        boolean isOwn = signal.isInitiatedByApplication() && !signal.isHardError();
+        if (!isOwn) {
+            lost.tryEmitError(RabbitConnection.explained(signal));
+        }
+    }
+
+    private Unsettled unsettled() {
+        return Objects.requireNonNull(unsettled);
+    }
+
+    private void settle(Entry entry, Settlement settlement) {
+        execute(() -> unsettled().settle(entry, settlement));
+    }
+
+    private void tick() throws IOException {
+        // A quorum queue outlives its consumers, and would count the renewals.
+        if (!setup.queue().isQuorum()) {
+            unsettled().renew(settings.consumerTimeout().multipliedBy(4).dividedBy(5));
+        }
+        // Also for a key whose handler is slow, and has not failed.
+        fetchMore();
+    }
+
+    private void changed() {
+        if (engine.blocked() > 0 && isCheckDue.compareAndSet(false, true)) {
+            execute(() -> {
+                isCheckDue.set(false);
+                fetchMore();
+            });
+        }
+    }
+
+    private void fetchMore() throws IOException {
+        if (settings.isSingle()
+                || handling.isStopping()
+                || unsettled().count(consumer) < prefetch
+                || engine.running() >= delivery.parallelism()) {
             return;
         }
-        try {
-            QueuePlan queue = QueuePlan.of(request.topic(), request.group(), request.metadata(), topology.settings());
-            topology.declareQueue(queue);
-            Channel opened = connection.open().createChannel();
-            channel = opened;
-            opened.basicQos(prefetch());
-            String consumer = opened.basicConsume(queue.name(), false, new Receiver(opened, deliveries));
-            stopping.update(request.stop().subscribe(done -> {}, error -> {}, () -> {
-                isStopping = true;
-                connection.execute(() -> stop(opened, consumer));
-            }));
-        } catch (IOException | RuntimeException e) {
-            deliveries.error(RabbitConnection.explained(e));
+        if (setup.queue().hasSingleActiveConsumer()) {
+            widen();
+            return;
+        }
+        int count = Math.min(settings.prefetch(delivery), engine.room());
+        if (count > 0) {
+            // The full consumer gets nothing meanwhile, since only this thread settles. So the order is kept.
+            String full = consumer;
+            consume(count);
+            Objects.requireNonNull(channel).basicCancel(full);
         }
     }
 
-    /** How many messages are handled at a time; 0 for any number. */
-    private int prefetch() {
-        RabbitSettings settings = topology.settings();
-        if (settings.isSingle()) {
-            return request.batchSize();
-        }
-        return settings.prefetch() == 0 ? 0 : Math.max(settings.prefetch(), request.batchSize());
-    }
-
-    private static void stop(Channel channel, String consumer) {
-        try {
-            channel.basicCancel(consumer);
-        } catch (IOException | ShutdownSignalException e) {
-            LOG.debug("The channel is closed already", e);
+    /** Starts again with as many messages as fit into the window, if they are like those in it. */
+    private void widen() {
+        long usedBytes = Math.max(1, delivery.maxBytes() - engine.freeBytes());
+        long fitting = Math.min(
+                RabbitSettings.MAX_PREFETCH, (long) ((double) delivery.maxBytes() / usedBytes * engine.held()));
+        if (engine.blocked() >= prefetch / 2 && fitting >= 2L * prefetch) {
+            nextPrefetch = (int) fitting;
+            engine.stop();
         }
     }
 
-    private Mono<Void> handle(Delivery delivery) {
-        // A dead letter that cannot be published again must not be lost.
-        Settlement afterFailure = request.group().equals(Subscription.DEAD_LETTER_GROUP)
-                ? Settlement.REQUEUE
-                : topology.settings().afterFailure();
-        Mono<Void> handled = afterFailure == Settlement.REQUEUE
-                ? handler.handle(delivery.message())
-                : handler.handleOnce(delivery.message());
-        return handled.doOnSuccess(done -> settle(delivery, Settlement.ACKNOWLEDGE))
-                .onErrorResume(error -> {
-                    if (isStopping) {
-                        return Mono.fromRunnable(() -> settle(delivery, Settlement.REQUEUE));
-                    }
-                    if (afterFailure != Settlement.REQUEUE) {
-                        LOG.warn(
-                                "A message of topic {} is given up because its handler failed: {}",
-                                request.topic(),
-                                ErrorMessages.of(error));
-                        settle(delivery, afterFailure);
-                        return Mono.empty();
-                    }
-                    return Mono.delay(delivery.isRepeated() ? NEXT_PAUSE : FIRST_PAUSE, time.scheduler())
-                            .takeUntilOther(request.stop())
-                            .then(Mono.fromRunnable(() -> settle(delivery, Settlement.REQUEUE)));
-                });
+    private void received(String receiver, Envelope envelope, BasicProperties properties, byte[] body) {
+        Map<String, String> metadata =
+                MessageProperties.read(envelope.getRoutingKey(), properties, settings.showsProperties());
+        if (setup.request().group().equals(Subscription.DEAD_LETTER_GROUP)) {
+            metadata.put(MessageProperties.REPLAYED, "true");
+        } else if (MessageProperties.isDeadLetter(metadata)) {
+            // It is the key in the first topic, and only for the replay.
+            metadata.remove(MessageProperties.ROUTING_KEY);
+        }
+        BrokerMessage message = new BrokerMessage(setup.request().topic(), body, metadata);
+        Entry entry = unsettled().add(receiver, envelope.getDeliveryTag(), envelope.isRedeliver(), message);
+        if (entry == null) {
+            return;
+        }
+        if (returns != null && returns.mustMove(properties, message.key())) {
+            move(
+                    entry,
+                    new Outgoing("", setup.queue().name(), true, MessageProperties.ofCopy(envelope, properties), body));
+        } else {
+            engine.add(entry);
+        }
     }
 
-    private void settle(Delivery delivery, Settlement settlement) {
-        connection.execute(() -> {
-            try {
-                if (channel != null) {
-                    settlement.tell(channel, delivery.tag());
-                }
-            } catch (IOException | ShutdownSignalException e) {
-                LOG.debug("The message will be delivered again", e);
-            }
-        });
+    private void move(Entry entry, Outgoing copy) {
+        setup.publisher()
+                .publish(copy)
+                .subscribe(
+                        done -> {},
+                        error -> {
+                            LOG.warn(
+                                    "A message is close to the delivery limit of queue {}, and cannot be moved to its end: {}",
+                                    setup.queue().name(),
+                                    ErrorMessages.of(error));
+                            entry.pin();
+                            engine.add(entry);
+                        },
+                        () -> settle(entry, Settlement.ACKNOWLEDGE));
     }
 
     /** Called by the client on its own threads, one call after the other. */
     private final class Receiver extends DefaultConsumer {
 
-        private final FluxSink<Delivery> deliveries;
-
-        Receiver(Channel channel, FluxSink<Delivery> deliveries) {
+        Receiver(Channel channel) {
             super(channel);
-            this.deliveries = deliveries;
         }
 
         @Override
-        public void handleDelivery(String consumer, Envelope envelope, BasicProperties properties, byte[] body) {
-            BrokerMessage message = new BrokerMessage(
-                    request.topic(),
-                    body,
-                    MessageProperties.read(properties, topology.settings().showsProperties()));
-            deliveries.next(new Delivery(envelope.getDeliveryTag(), envelope.isRedeliver(), message));
+        public void handleDelivery(String tag, Envelope envelope, BasicProperties properties, byte[] body) {
+            execute(() -> received(tag, envelope, properties, body));
         }
 
         @Override
-        public void handleCancelOk(String consumer) {
-            deliveries.complete();
+        public void handleCancelOk(String tag) {
+            execute(() -> {
+                if (tag.equals(consumer)) {
+                    engine.drain();
+                }
+            });
         }
 
         @Override
-        public void handleCancel(String consumer) {
-            deliveries.error(new IOException("the queue was deleted, or its server was stopped"));
-        }
-
-        @Override
-        public void handleShutdownSignal(String consumer, ShutdownSignalException signal) {
-            boolean isOwn = signal.isInitiatedByApplication() && !signal.isHardError();
-            if (!isOwn) {
-                deliveries.error(RabbitConnection.explained(signal));
-            }
+        public void handleCancel(String tag) {
+            lost.tryEmitError(new IOException("the queue was deleted, or its server was stopped"));
         }
     }
 }

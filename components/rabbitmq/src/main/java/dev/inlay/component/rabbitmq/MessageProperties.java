@@ -1,9 +1,13 @@
 package dev.inlay.component.rabbitmq;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.Envelope;
 import dev.inlay.pubsub.BrokerMessage;
+import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.Durations;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,11 +21,23 @@ final class MessageProperties {
 
     static final String ROUTING_KEY = "routingKey";
 
+    /** Marks a message that was taken from the dead letters. Publishing it fails if no queue gets it. */
+    static final String REPLAYED = "inlay-replayed";
+
+    /** The routing key that a message had at first, if it has been published again with another one. */
+    private static final String FIRST_KEY = "inlay-routing-key";
+
+    /** Quorum queues count in this header how often a message came back to them. */
+    private static final String RETURNS = "x-delivery-count";
+
     private static final Logger LOG = LoggerFactory.getLogger(MessageProperties.class);
 
     private static final int PERSISTENT = 2;
     private static final int TRANSIENT = 1;
     private static final int MAX_PRIORITY = 255;
+
+    /** RabbitMQ closes the channel at a longer one. */
+    private static final Duration MAX_TTL = Duration.ofDays(3650);
 
     /** Of properties that subscribers get as metadata. */
     private static final String PREFIX = "metadata.";
@@ -30,11 +46,20 @@ final class MessageProperties {
 
     static BasicProperties of(BrokerMessage message, RabbitSettings settings) {
         Map<String, String> metadata = message.metadata();
+        boolean isDeadLetter = isDeadLetter(metadata);
         BasicProperties.Builder properties = new BasicProperties.Builder()
                 .contentType("text/plain")
-                .deliveryMode(settings.isPersistent() ? PERSISTENT : TRANSIENT);
+                .deliveryMode(settings.isPersistent() || isDeadLetter ? PERSISTENT : TRANSIENT);
         String key = message.key();
-        if (key != null) {
+        if (isDeadLetter) {
+            Map<String, Object> headers = new HashMap<>(metadata);
+            headers.remove(REPLAYED);
+            Object routingKey = headers.remove(ROUTING_KEY);
+            if (routingKey != null) {
+                headers.put(FIRST_KEY, routingKey);
+            }
+            properties.headers(headers);
+        } else if (key != null) {
             properties.headers(Map.of(BrokerMessage.KEY, key));
         }
         Duration ttl = settings.ttl();
@@ -50,16 +75,48 @@ final class MessageProperties {
                 case "type" -> properties.type(value);
                 case "priority" -> properties.priority(parse(entry, MessageProperties::priority));
                 case "ttl", "ttlinseconds" -> {
-                    Duration own = parse(entry, Durations::parseOrSeconds);
+                    Duration own = parse(entry, MessageProperties::ttl);
                     ttl = own == null ? ttl : own;
                 }
                 default -> {}
             }
         }
-        if (ttl != null) {
-            properties.expiration(Long.toString(ttl.toMillis()));
+        if (ttl != null && !isDeadLetter) {
+            properties.expiration(Long.toString((ttl.compareTo(MAX_TTL) < 0 ? ttl : MAX_TTL).toMillis()));
         }
         return properties.build();
+    }
+
+    /** A dead letter keeps all its metadata, is persistent and never expires. */
+    static boolean isDeadLetter(Map<String, ?> metadata) {
+        return metadata.containsKey(Subscription.DEAD_LETTER_REASON);
+    }
+
+    /** How often a message came back to its quorum queue without an acknowledgement; 0 in other queues. */
+    static long returns(BasicProperties properties) {
+        return headers(properties).get(RETURNS) instanceof Number count ? count.longValue() : 0;
+    }
+
+    /** The properties for a copy of a received message, which is published straight to its queue. */
+    static BasicProperties ofCopy(Envelope envelope, BasicProperties properties) {
+        Map<String, Object> headers = new HashMap<>(headers(properties));
+        headers.remove(RETURNS);
+        headers.putIfAbsent(FIRST_KEY, envelope.getRoutingKey());
+        // The server accepts no other user than that of the connection.
+        return properties.builder().headers(headers).userId(null).build();
+    }
+
+    private static Map<String, Object> headers(BasicProperties properties) {
+        Map<String, Object> headers = properties.getHeaders();
+        return headers == null ? Map.of() : headers;
+    }
+
+    private static Duration ttl(String text) {
+        Duration ttl = Durations.parseOrSeconds(text);
+        if (ttl.isNegative() || ttl.isZero()) {
+            throw new IllegalArgumentException("not positive");
+        }
+        return ttl;
     }
 
     private static int priority(String text) {
@@ -79,21 +136,22 @@ final class MessageProperties {
     /**
      * The metadata of a received message.
      *
-     * @param isWhole whether it has all properties, and not only the key that keeps messages in order
+     * @param isWhole whether it has all properties, and not only the keys for order and routing
      */
-    static Map<String, String> read(BasicProperties properties, boolean isWhole) {
-        Map<String, Object> headers = properties.getHeaders();
-        Object key = headers == null ? null : headers.get(BrokerMessage.KEY);
-        if (!isWhole) {
-            return key == null ? Map.of() : Map.of(BrokerMessage.KEY, key.toString());
-        }
+    static Map<String, String> read(String routingKey, BasicProperties properties, boolean isWhole) {
+        Map<String, Object> headers = new HashMap<>(headers(properties));
+        Object firstKey = headers.remove(FIRST_KEY);
         Map<String, String> metadata = new TreeMap<>();
-        put(metadata, BrokerMessage.KEY, key);
-        put(metadata, PREFIX + "messageid", properties.getMessageId());
-        put(metadata, PREFIX + "correlationid", properties.getCorrelationId());
-        put(metadata, PREFIX + "type", properties.getType());
-        put(metadata, PREFIX + "contenttype", properties.getContentType());
-        if (headers != null) {
+        put(metadata, BrokerMessage.KEY, headers.get(BrokerMessage.KEY));
+        String key = firstKey == null ? routingKey : firstKey.toString();
+        put(metadata, ROUTING_KEY, key.isEmpty() ? null : key);
+        if (isDeadLetter(headers)) {
+            headers.forEach((name, value) -> put(metadata, name, value));
+        } else if (isWhole) {
+            put(metadata, PREFIX + "messageid", properties.getMessageId());
+            put(metadata, PREFIX + "correlationid", properties.getCorrelationId());
+            put(metadata, PREFIX + "type", properties.getType());
+            put(metadata, PREFIX + "contenttype", properties.getContentType());
             headers.forEach((name, value) -> put(metadata, PREFIX + name, value));
         }
         return metadata;
@@ -101,7 +159,8 @@ final class MessageProperties {
 
     private static void put(Map<String, String> metadata, String name, @Nullable Object value) {
         if (value != null) {
-            metadata.put(name, value.toString());
+            metadata.put(
+                    name, value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : value.toString());
         }
     }
 }

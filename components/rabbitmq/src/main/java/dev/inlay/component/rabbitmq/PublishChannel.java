@@ -2,7 +2,7 @@ package dev.inlay.component.rabbitmq;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import dev.inlay.pubsub.BrokerMessage;
+import com.rabbitmq.client.Return;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.NavigableMap;
@@ -18,18 +18,18 @@ final class PublishChannel {
     /** A message to be published, with its publisher. */
     static final class Publication {
 
-        private final BrokerMessage message;
+        private final Outgoing message;
         private final MonoSink<Void> publisher;
         private volatile boolean isDone;
         private int attempts;
 
-        Publication(BrokerMessage message, MonoSink<Void> publisher) {
+        Publication(Outgoing message, MonoSink<Void> publisher) {
             this.message = message;
             this.publisher = publisher;
             publisher.onDispose(() -> isDone = true);
         }
 
-        BrokerMessage message() {
+        Outgoing message() {
             return message;
         }
 
@@ -43,22 +43,23 @@ final class PublishChannel {
         }
 
         void fail(Throwable cause) {
-            publisher.error(cause);
+            if (!isDone) {
+                publisher.error(cause);
+            }
         }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(PublishChannel.class);
 
     private final Channel channel;
-    private final RabbitSettings settings;
 
     /** By the number that the server confirms. Also used by the client's thread. */
     private final NavigableMap<Long, Publication> unconfirmed = new ConcurrentSkipListMap<>();
 
-    PublishChannel(Connection connection, RabbitSettings settings) throws IOException {
+    PublishChannel(Connection connection) throws IOException {
         this.channel = connection.createChannel();
-        this.settings = settings;
         channel.confirmSelect();
+        channel.addReturnListener(this::returned);
         channel.addConfirmListener(
                 (number, several) -> answer(number, several, publication -> publication.publisher.success()),
                 (number, several) -> answer(
@@ -66,6 +67,17 @@ final class PublishChannel {
                         several,
                         publication -> publication.fail(new IOException(
                                 "RabbitMQ has rejected the message, as when a queue is full or has failed"))));
+    }
+
+    /** Precedes the confirmation of the same message. */
+    private void returned(Return returned) {
+        for (Publication publication : unconfirmed.values()) {
+            if (publication.message.matches(returned)) {
+                publication.fail(new IOException(
+                        "no queue is bound to exchange '" + returned.getExchange() + "' for routing key '"
+                                + returned.getRoutingKey() + "' (expected: a subscription with this key)"));
+            }
+        }
     }
 
     private void answer(long number, boolean several, Consumer<Publication> told) {
@@ -82,16 +94,17 @@ final class PublishChannel {
 
     /** If this fails, the message is not among those that {@link #end()} returns. */
     void send(Publication publication) throws IOException {
-        BrokerMessage message = publication.message;
+        Outgoing message = publication.message;
         long number = channel.getNextPublishSeqNo();
         publication.attempts++;
         unconfirmed.put(number, publication);
         try {
             channel.basicPublish(
-                    message.topic(),
-                    message.metadata().getOrDefault(MessageProperties.ROUTING_KEY, ""),
-                    MessageProperties.of(message, settings),
-                    message.data());
+                    message.exchange(),
+                    message.routingKey(),
+                    message.isMandatory(),
+                    message.properties(),
+                    message.body());
         } catch (IOException | RuntimeException e) {
             unconfirmed.remove(number);
             throw e;

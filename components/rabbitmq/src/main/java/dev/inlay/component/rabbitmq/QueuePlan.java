@@ -1,8 +1,11 @@
 package dev.inlay.component.rabbitmq;
 
 import dev.inlay.component.ComponentMetadata;
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.pubsub.Subscription;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 record QueuePlan(
         String topic,
         String name,
+        boolean isDurable,
         boolean isDeletedWhenUnused,
         Map<String, Object> arguments,
         List<String> routingKeys) {
@@ -38,7 +42,7 @@ record QueuePlan(
     /**
      * @param group the consumer group; empty for the component's own
      * @param subscription the metadata of the subscription
-     * @throws dev.inlay.component.InvalidComponentException if a value is invalid
+     * @throws InvalidComponentException if a value is invalid
      */
     static QueuePlan of(String topic, String group, Map<String, String> subscription, RabbitSettings settings) {
         ComponentMetadata metadata = ComponentMetadata.of(FIELDS, subscription);
@@ -46,24 +50,27 @@ record QueuePlan(
         if (name == null) {
             name = (group.isEmpty() ? settings.consumerId() : group) + "-" + topic;
         }
-        Map<String, Object> arguments = limits(settings);
+        // Dead letters stay until someone acts.
+        boolean isForDeadLetters = group.equals(Subscription.DEAD_LETTER_GROUP);
+        Map<String, Object> arguments = isForDeadLetters ? new TreeMap<>() : limits(settings);
         String type = metadata.find("queueType");
-        arguments.put("x-queue-type", type == null ? "classic" : type);
+        arguments.put("x-queue-type", type == null ? "classic" : type.toLowerCase(Locale.ROOT));
         if (metadata.flag("singleActiveConsumer")) {
             arguments.put("x-single-active-consumer", true);
         }
-        Long priority = metadata.number("maxPriority");
+        Long priority = count(metadata, "maxPriority");
         if (priority != null) {
             arguments.put("x-max-priority", Math.min(priority, MAX_PRIORITY));
         }
-        put(arguments, "x-max-length", metadata.number("maxLen"));
-        put(arguments, "x-max-length-bytes", metadata.number("maxLenBytes"));
-        if (settings.hasDeadLetters()) {
+        put(arguments, "x-max-length", count(metadata, "maxLen"));
+        put(arguments, "x-max-length-bytes", count(metadata, "maxLenBytes"));
+        if (settings.hasDeadLetters() && !isForDeadLetters) {
             arguments.put("x-dead-letter-exchange", deadLetterExchange(name));
         }
         return new QueuePlan(
                 topic,
                 name,
+                settings.isDurable() || isForDeadLetters,
                 settings.deletedWhenUnused() && group.isEmpty(),
                 arguments,
                 List.of(metadata.get(MessageProperties.ROUTING_KEY).split(",", -1)));
@@ -77,10 +84,39 @@ record QueuePlan(
         return arguments;
     }
 
-    private static void put(Map<String, Object> arguments, String name, @Nullable Long value) {
-        if (value != null) {
-            arguments.put(name, value);
+    private static @Nullable Long count(ComponentMetadata metadata, String field) {
+        Long value = metadata.number(field);
+        if (value != null && value < 0) {
+            throw new InvalidComponentException(
+                    "metadata field '" + field + "' is " + value + " (expected: 0 or more)");
         }
+        return value;
+    }
+
+    /** In the metadata 0 means no limit. For RabbitMQ it would mean a queue that keeps nothing. */
+    private static void put(Map<String, Object> arguments, String name, @Nullable Long limit) {
+        if (limit != null && limit > 0) {
+            arguments.put(name, limit);
+        } else if (limit != null) {
+            arguments.remove(name);
+        }
+    }
+
+    /** A routing key that leads to this queue. A binding key matches itself, even with wildcards. */
+    String matchingKey() {
+        return routingKeys.contains("") || routingKeys.contains("#") ? "" : routingKeys.get(0);
+    }
+
+    boolean isQuorum() {
+        return "quorum".equals(arguments.get("x-queue-type"));
+    }
+
+    boolean hasSingleActiveConsumer() {
+        return arguments.containsKey("x-single-active-consumer");
+    }
+
+    boolean hasDeadLetters() {
+        return arguments.containsKey("x-dead-letter-exchange");
     }
 
     private static String deadLetterExchange(String queue) {

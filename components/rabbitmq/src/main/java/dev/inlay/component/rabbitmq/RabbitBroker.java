@@ -10,6 +10,7 @@ import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -31,6 +32,10 @@ final class RabbitBroker implements MessageBroker {
     private final RabbitConnection consuming;
     private final Topology topology;
     private final RabbitPublisher publisher;
+    private final List<String> warnings;
+
+    /** The queues that the application has subscribed with, by topic. */
+    private final Map<String, QueuePlan> ownQueues = new ConcurrentHashMap<>();
 
     RabbitBroker(ComponentContext context, RabbitSettings settings, ConnectionFactory connections) {
         this.displayName = context.displayName();
@@ -42,11 +47,13 @@ final class RabbitBroker implements MessageBroker {
         this.consuming = new RabbitConnection(connections, name);
         this.topology = new Topology(consuming, settings);
         this.publisher = new RabbitPublisher(publishing, new Topology(publishing, settings), settings, time);
+        this.warnings = UnusedFields.of(context.metadata(), connections);
     }
 
     @Override
     public Mono<Void> init() {
         return ping().doOnSuccess(done -> {
+            warnings.forEach(warning -> LOG.warn("{}: {}", displayName, warning));
             if (settings.deletedWhenUnused()) {
                 LOG.warn(
                         "{}: while nobody is subscribed, queues are deleted with their messages, as with Dapr. To keep"
@@ -59,9 +66,15 @@ final class RabbitBroker implements MessageBroker {
     /** Heartbeats tell whether an open connection still works. */
     @Override
     public Mono<Void> ping() {
-        return publishing.call(() -> {
-            publishing.open();
-            return null;
+        return Mono.defer(() -> {
+            // Not as a task: the thread of a blocked connection can be stuck in a write.
+            IOException refusal = publishing.refusal();
+            return refusal != null
+                    ? Mono.error(refusal)
+                    : publishing.call(() -> {
+                        publishing.open();
+                        return null;
+                    });
         });
     }
 
@@ -87,21 +100,44 @@ final class RabbitBroker implements MessageBroker {
 
     @Override
     public Mono<Void> publish(BrokerMessage message) {
-        return publisher.publish(message);
+        return Mono.defer(() -> publisher.publish(Outgoing.of(message, defaultKey(message), settings)));
+    }
+
+    /** The dead letters of Dapr and of older releases have no routing key. */
+    private String defaultKey(BrokerMessage message) {
+        QueuePlan queue = ownQueues.get(message.topic());
+        return queue != null && message.metadata().containsKey(MessageProperties.REPLAYED) ? queue.matchingKey() : "";
     }
 
     @Override
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
-        return Mono.usingWhen(
-                Mono.fromSupplier(() -> new Consumption(consuming, topology, time, request, handler)),
-                Consumption::run,
-                Consumption::close);
+        return Mono.defer(() ->
+                Consumption.run(new Consumption.Setup(topology, publisher, time, plan(request), request, handler)));
+    }
+
+    private QueuePlan plan(SubscribeRequest request) {
+        QueuePlan queue = QueuePlan.of(request.topic(), request.group(), request.metadata(), settings);
+        if (request.group().isEmpty()
+                && ownQueues.put(request.topic(), queue) == null
+                && !queue.routingKeys().equals(List.of(""))
+                && List.of("fanout", "headers").contains(settings.exchangeKind())) {
+            LOG.warn(
+                    "{}: the routingKey of the subscription to topic {} has no effect (expected: exchangeKind direct or topic)",
+                    displayName,
+                    request.topic());
+        }
+        return queue;
+    }
+
+    private QueuePlan plan(String topic, String group) {
+        QueuePlan own = group.isEmpty() ? ownQueues.get(topic) : null;
+        return own == null ? QueuePlan.of(topic, group, Map.of(), settings) : own;
     }
 
     @Override
     public Mono<Void> createGroup(String topic, String group) {
         return consuming.call(() -> {
-            topology.declareQueue(QueuePlan.of(topic, group, Map.of(), settings));
+            topology.declareQueue(plan(topic, group));
             return null;
         });
     }
@@ -112,9 +148,11 @@ final class RabbitBroker implements MessageBroker {
         return consuming.call(() -> {
             Channel channel = consuming.open().createChannel();
             try {
-                return channel.messageCount(
-                        QueuePlan.of(topic, group, Map.of(), settings).name());
+                return channel.messageCount(plan(topic, group).name());
             } catch (IOException e) {
+                if (!RabbitConnection.isNotFound(e)) {
+                    throw e;
+                }
                 // Without a queue, nothing waits.
                 return 0L;
             } finally {

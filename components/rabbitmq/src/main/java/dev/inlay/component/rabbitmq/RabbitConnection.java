@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ final class RabbitConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(RabbitConnection.class);
     private static final int CLOSE_MILLIS = 5_000;
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     private final ConnectionFactory factory;
     private final String name;
@@ -123,8 +126,22 @@ final class RabbitConnection {
         return factory.getHost() + ":" + factory.getPort();
     }
 
-    @Nullable String refusal() {
-        return refusal;
+    /** Null unless the server has blocked the connection because of a memory or disk alarm. */
+    @Nullable
+    IOException refusal() {
+        String reason = refusal;
+        return reason == null ? null : new IOException("RabbitMQ accepts no messages at the moment: " + reason);
+    }
+
+    /** Whether the server has this version or a later one. To be called by tasks. */
+    boolean hasVersion(int major, int minor) throws IOException {
+        Matcher version =
+                VERSION.matcher(String.valueOf(open().getServerProperties().get("version")));
+        if (!version.lookingAt()) {
+            return true;
+        }
+        int actual = Integer.parseInt(version.group(1));
+        return actual > major || (actual == major && Integer.parseInt(version.group(2)) >= minor);
     }
 
     /**
@@ -155,6 +172,14 @@ final class RabbitConnection {
     static boolean isRejection(Throwable error) {
         ShutdownSignalException signal = signal(error);
         return signal != null && !signal.isHardError();
+    }
+
+    /** Whether the server has rejected a call because its queue or exchange does not exist. */
+    static boolean isNotFound(Throwable error) {
+        ShutdownSignalException signal = signal(error);
+        return signal != null
+                && signal.getReason() instanceof AMQP.Channel.Close close
+                && close.getReplyCode() == AMQP.NOT_FOUND;
     }
 
     /** The same error with the words of the server, if it has closed a channel or the connection. */

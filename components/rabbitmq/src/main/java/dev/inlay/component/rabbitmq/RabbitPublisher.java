@@ -3,7 +3,6 @@ package dev.inlay.component.rabbitmq;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.inlay.component.rabbitmq.PublishChannel.Publication;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,11 +46,11 @@ final class RabbitPublisher {
         this.time = time;
     }
 
-    Mono<Void> publish(BrokerMessage message) {
+    Mono<Void> publish(Outgoing message) {
         return Mono.<Void>create(sink -> {
-                    String refusal = connection.refusal();
+                    IOException refusal = connection.refusal();
                     if (refusal != null) {
-                        sink.error(new IOException("RabbitMQ accepts no messages at the moment: " + refusal));
+                        sink.error(refusal);
                         return;
                     }
                     Publication publication = new Publication(message, sink);
@@ -66,7 +65,8 @@ final class RabbitPublisher {
     }
 
     private IOException late() {
-        Throwable reason = lastFailure;
+        Throwable refusal = connection.refusal();
+        Throwable reason = refusal == null ? lastFailure : refusal;
         return new IOException(
                 "RabbitMQ has not confirmed the message within " + LIMIT.toSeconds() + " s"
                         + (reason == null ? "" : ": " + ErrorMessages.of(reason)),
@@ -98,7 +98,7 @@ final class RabbitPublisher {
     private PublishChannel open() throws IOException {
         PublishChannel current = channel;
         if (current == null) {
-            PublishChannel opened = new PublishChannel(connection.open(), settings);
+            PublishChannel opened = new PublishChannel(connection.open());
             opened.onEnd(cause -> connection.execute(() -> {
                 if (channel == opened) {
                     interrupted(cause);
@@ -114,8 +114,8 @@ final class RabbitPublisher {
 
     /** Declares the exchange of a message. If the server rejects it, the publication fails. */
     private boolean isExchangeDeclared(Publication publication) throws IOException {
-        String topic = publication.message().topic();
-        if (!declared.contains(topic)) {
+        String topic = publication.message().exchange();
+        if (!topic.isEmpty() && !declared.contains(topic)) {
             try {
                 topology.declareExchange(topic);
             } catch (IOException | IllegalArgumentException e) {

@@ -4,8 +4,11 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.pubsub.SubscribeRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param maxLength the most messages in a queue; null for any number
  * @param maxBytes the most bytes in a queue; null for any number
  * @param afterFailure what happens with a message whose handler failed
- * @param prefetch how many messages a subscription handles at a time
+ * @param prefetch how many messages a subscription handles at a time; 0 for any number
  * @param isSingle whether a subscription handles one message after the other
  * @param ttl how long messages live that do not say it themselves; null for ever
  * @param reconnectPause the pause between attempts to connect while messages wait to be published
+ * @param consumerTimeout how long the server waits for an acknowledgement
  * @param showsProperties whether subscribers get the properties of messages
  */
 record RabbitSettings(
@@ -35,6 +39,7 @@ record RabbitSettings(
         boolean isPersistent,
         @Nullable Duration ttl,
         Duration reconnectPause,
+        Duration consumerTimeout,
         boolean showsProperties) {
 
     static final List<MetadataField> FIELDS = List.of(
@@ -56,10 +61,16 @@ record RabbitSettings(
             MetadataField.bool("publisherConfirm").withDefault("true"),
             MetadataField.duration("ttlInSeconds").withAliases("ttl"),
             MetadataField.duration("reconnectWaitSeconds").withDefault("3s"),
+            MetadataField.duration("consumerTimeout").withDefault("30m"),
             MetadataField.string("clientName"),
             MetadataField.bool("publishMessagePropertiesToMetadata"));
 
-    private static final int MAX_PREFETCH = 0xffff;
+    static final int MAX_PREFETCH = 0xffff;
+
+    /** Without a prefetchCount, messages are fetched in such portions, as long as they fit into the window. */
+    private static final int PORTION = 1000;
+
+    private static final Duration SHORTEST = Duration.ofMillis(100);
 
     /** @throws InvalidComponentException if a number is out of range */
     static RabbitSettings of(ComponentContext context) {
@@ -70,9 +81,17 @@ record RabbitSettings(
             throw new InvalidComponentException(
                     "metadata field 'prefetchCount' is " + prefetch + " (expected: 0 to " + MAX_PREFETCH + ")");
         }
+        String exchangeKind = metadata.find("exchangeKind");
+        Duration ttl = metadata.duration("ttlInSeconds", Duration.ZERO);
+        Duration reconnectPause = metadata.duration("reconnectWaitSeconds", SHORTEST);
+        Duration consumerTimeout = metadata.duration("consumerTimeout", Duration.ZERO);
+        if (consumerTimeout.compareTo(SHORTEST) < 0) {
+            throw new InvalidComponentException("metadata field 'consumerTimeout' is " + metadata.get("consumerTimeout")
+                    + " (expected: the consumer_timeout of the server, as 30m)");
+        }
         return new RabbitSettings(
                 consumerId == null ? context.app().appId() : consumerId.strip(),
-                metadata.get("exchangeKind"),
+                exchangeKind == null ? "fanout" : exchangeKind.toLowerCase(Locale.ROOT),
                 metadata.flag("durable"),
                 metadata.flag("deletedWhenUnused"),
                 metadata.flag("enableDeadLetter"),
@@ -80,11 +99,25 @@ record RabbitSettings(
                 metadata.number("maxLenBytes"),
                 afterFailure(metadata),
                 prefetch.intValue(),
-                metadata.get("concurrency").equalsIgnoreCase("single"),
+                metadata.get("concurrency").equalsIgnoreCase("single") || prefetch == 1,
                 metadata.number("deliveryMode", 2) == 2,
-                metadata.duration("ttlInSeconds"),
-                metadata.duration("reconnectWaitSeconds", Duration.ZERO),
+                ttl.isZero() || ttl.isNegative() ? null : ttl,
+                reconnectPause.compareTo(SHORTEST) < 0 ? SHORTEST : reconnectPause,
+                consumerTimeout,
                 metadata.flag("publishMessagePropertiesToMetadata"));
+    }
+
+    /** @throws IllegalArgumentException if the metadata of the subscription is invalid */
+    DeliverySettings delivery(SubscribeRequest request) {
+        int concurrency = isSingle ? 1 : prefetch == 0 ? MAX_PREFETCH : prefetch;
+        return DeliverySettings.of(concurrency, request.batchSize(), concurrency)
+                .overriddenBy(request.metadata());
+    }
+
+    /** How many unsettled messages the server gives to one consumer. */
+    int prefetch(DeliverySettings delivery) {
+        int limit = prefetch == 0 ? Math.max(PORTION, delivery.batchSize()) : MAX_PREFETCH;
+        return Math.min(delivery.parallelism(), Math.min(limit, MAX_PREFETCH));
     }
 
     /** Unlike with Dapr, a message is only given up if the manifest says so, or if it goes to the dead letters. */

@@ -69,6 +69,9 @@ final class ServerAddress {
         factory.setMaxInboundMessageBodySize(MAX_MESSAGE);
         factory.setExceptionHandler(new QuietExceptionHandler());
         factory.setThreadFactory(task -> DetachedThreads.create(task, "inlay-rabbitmq-client"));
+        // Before the address, which can have its own.
+        factory.setRequestedHeartbeat(
+                Math.toIntExact(metadata.duration("heartBeat", Duration.ZERO).toSeconds()));
         try {
             if ("amqps".equalsIgnoreCase(uri.getScheme())) {
                 // Before the address: without this, the client would trust any server.
@@ -85,8 +88,6 @@ final class ServerAddress {
             factory.setUsername(username);
             factory.setPassword(password == null ? "" : password);
         }
-        factory.setRequestedHeartbeat(
-                Math.toIntExact(metadata.duration("heartBeat", Duration.ZERO).toSeconds()));
         if (metadata.flag("saslExternal")) {
             factory.setSaslConfig(DefaultSaslConfig.EXTERNAL);
         }

@@ -1,10 +1,14 @@
 package dev.inlay.component.rabbitmq;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Declares exchanges and queues as Dapr's component does. Its methods are for tasks of the connection. */
 record Topology(RabbitConnection connection, RabbitSettings settings) {
+
+    private static final Duration NO_TIMEOUT = Duration.ofDays(3650);
 
     /** The exchange of a topic has its name. */
     void declareExchange(String topic) throws IOException {
@@ -15,11 +19,18 @@ record Topology(RabbitConnection connection, RabbitSettings settings) {
     /** The queue of a group with its exchange, its bindings and its queue for dead letters. */
     void declareQueue(QueuePlan queue) throws IOException {
         declareExchange(queue.topic());
-        if (settings.hasDeadLetters()) {
+        if (queue.hasDeadLetters()) {
             declareDeadLetters(queue);
         }
-        connection.onChannel(channel -> channel.queueDeclare(
-                queue.name(), settings.isDurable(), false, queue.isDeletedWhenUnused(), queue.arguments()));
+        Map<String, Object> arguments = new TreeMap<>(queue.arguments());
+        // The acknowledgement timeout would cancel the last consumer, and so delete the queue. These versions do not
+        // compare
+        // the argument with that of other clients.
+        if (queue.isDeletedWhenUnused() && connection.hasVersion(4, 0) && !connection.hasVersion(4, 3)) {
+            arguments.put("x-consumer-timeout", NO_TIMEOUT.toMillis());
+        }
+        connection.onChannel(channel ->
+                channel.queueDeclare(queue.name(), queue.isDurable(), false, queue.isDeletedWhenUnused(), arguments));
         connection.onChannel(channel -> {
             for (String routingKey : queue.routingKeys()) {
                 channel.queueBind(queue.name(), queue.topic(), routingKey);

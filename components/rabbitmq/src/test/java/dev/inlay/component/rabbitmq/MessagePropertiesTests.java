@@ -60,11 +60,22 @@ class MessagePropertiesTests {
     }
 
     @Test
+    void aTimeToLiveOfZeroIsNoLimitAndALongOneIsWhatRabbitMqAccepts() {
+        assertThat(properties(MANIFEST.with("ttlInSeconds", "0"), Map.of()).getExpiration())
+                .isNull();
+        assertThat(properties(MANIFEST, Map.of("ttlInSeconds", "0")).getExpiration())
+                .isNull();
+        assertThat(properties(MANIFEST, Map.of("ttl", "-5")).getExpiration()).isNull();
+        assertThat(properties(MANIFEST, Map.of("ttlInSeconds", "999999999")).getExpiration())
+                .isEqualTo("315360000000");
+    }
+
+    @Test
     void subscribersGetTheKeyAndOnRequestTheOtherProperties() {
         BasicProperties properties = properties(MANIFEST, Map.of(BrokerMessage.KEY, "customer-7", "messageID", "m1"));
 
-        assertThat(MessageProperties.read(properties, false)).isEqualTo(Map.of(BrokerMessage.KEY, "customer-7"));
-        assertThat(MessageProperties.read(properties, true))
+        assertThat(MessageProperties.read("", properties, false)).isEqualTo(Map.of(BrokerMessage.KEY, "customer-7"));
+        assertThat(MessageProperties.read("", properties, true))
                 .isEqualTo(Map.of(
                         BrokerMessage.KEY,
                         "customer-7",

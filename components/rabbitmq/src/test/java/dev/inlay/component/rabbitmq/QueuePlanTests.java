@@ -21,7 +21,8 @@ class QueuePlanTests {
     @Test
     void aQueueIsNamedAfterTheConsumerAndTheTopic() {
         assertThat(plan(MANIFEST, Map.of()))
-                .isEqualTo(new QueuePlan("orders", "app-orders", true, Map.of("x-queue-type", "classic"), List.of("")));
+                .isEqualTo(new QueuePlan(
+                        "orders", "app-orders", true, true, Map.of("x-queue-type", "classic"), List.of("")));
         assertThat(plan(MANIFEST.with("consumerID", "shop"), Map.of()).name()).isEqualTo("shop-orders");
         assertThat(plan(MANIFEST, Map.of("queueName", "mine")).name()).isEqualTo("mine");
     }
@@ -52,6 +53,16 @@ class QueuePlanTests {
                         "x-dead-letter-exchange",
                         "dlx-app-orders"));
         assertThat(plan.routingKeys()).containsExactly("red", "green");
+    }
+
+    @Test
+    void aLimitOfZeroIsNoLimit() {
+        Map<String, String> none = Map.of("maxLen", "0", "maxLenBytes", "0");
+
+        assertThat(plan(MANIFEST.with(none), Map.of()).arguments()).containsOnlyKeys("x-queue-type");
+        assertThat(plan(MANIFEST.with("maxLen", "10"), none).arguments()).containsOnlyKeys("x-queue-type");
+        assertThatThrownBy(() -> plan(MANIFEST, Map.of("maxLen", "-1")))
+                .hasMessage("metadata field 'maxLen' is -1 (expected: 0 or more)");
     }
 
     @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +61,39 @@ class RabbitSettingsTests {
         assertThat(connections.getHost()).isEqualTo("shop");
         assertThat(connections.getPort()).isEqualTo(1234);
         assertThat(connections.getPassword()).isEqualTo("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "amqp://shop, publisherConfirm, false",
+        "amqp://shop, hostname, other",
+        "amqp://me:secret@shop, username, you",
+        "amqp://me:secret@shop, password, hidden",
+        "amqp://shop, caCert, hidden",
+        "amqps://shop, clientKey, hidden"
+    })
+    void aFieldWithoutEffectIsNamed(String address, String field, String value) {
+        TestManifest manifest = MANIFEST.with("connectionString", address);
+
+        assertThat(unusedFields(manifest)).isEmpty();
+        assertThat(unusedFields(manifest.with(field, value)))
+                .singleElement()
+                .asString()
+                .startsWith("metadata field '" + field + "' has no effect")
+                .doesNotContain("hidden");
+    }
+
+    private static List<String> unusedFields(TestManifest manifest) {
+        ComponentMetadata metadata = manifest.context().metadata();
+        return UnusedFields.of(metadata, ServerAddress.connections(metadata));
+    }
+
+    @Test
+    void theHeartbeatOfTheAddressIsUsed() {
+        TestManifest manifest = MANIFEST.with("connectionString", "amqp://shop/sales?heartbeat=7");
+
+        assertThat(ServerAddress.connections(manifest.context().metadata()).getRequestedHeartbeat())
+                .isEqualTo(7);
     }
 
     @Test

@@ -9,6 +9,8 @@ import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,6 +83,30 @@ class RabbitRedeliveryTests extends RabbitFixture {
         if (!key.isEmpty()) {
             assertThat(received.stream().skip(1).map(Integer::valueOf)).isSorted();
         }
+    }
+
+    @Test
+    void single_active_consumers_keep_the_order_of_a_failing_key_when_they_take_turns() throws Exception {
+        MessageBroker broker = open(Map.of());
+        SubscribeRequest request =
+                request("turns", Map.of("singleActiveConsumer", "true", "redeliveryMaxInterval", "200ms"));
+        Set<Integer> active = ConcurrentHashMap.newKeySet();
+        for (int instance : List.of(1, 2)) {
+            subscribe(open(Map.of()), request, message -> {
+                active.add(instance);
+                return handle(message);
+            });
+        }
+        awaitConsumers("turns", 2);
+
+        publishAll(broker, "turns", 300, number -> "same");
+        await(broker.publish(message("turns", "other", "other")));
+        eventually(() -> assertThat(received).contains("other"));
+        isBroken.set(false);
+
+        eventually(() -> assertThat(received).hasSize(301));
+        assertThat(received.stream().skip(1).map(Integer::valueOf)).isSorted();
+        assertThat(active).hasSize(2);
     }
 
     @Test

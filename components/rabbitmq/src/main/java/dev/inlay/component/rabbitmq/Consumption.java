@@ -69,6 +69,7 @@ final class Consumption {
     private @Nullable QuorumReturns returns;
     private String consumer = "";
     private int prefetch;
+    private boolean wasBlocked;
 
     private Consumption(Setup setup, int leastPrefetch) {
         this.setup = setup;
@@ -181,6 +182,10 @@ final class Consumption {
         if (!setup.queue().isQuorum()) {
             unsettled().renew(settings.consumerTimeout().multipliedBy(4).dividedBy(5));
         }
+        // A larger prefetch suited the messages that failed; later ones may be larger.
+        if (wasBlocked && prefetch > settings.prefetch(delivery) && engine.held() == 0) {
+            restart(settings.prefetch(delivery));
+        }
         // Also for a key whose handler is slow, and has not failed.
         fetchMore();
     }
@@ -189,6 +194,7 @@ final class Consumption {
         if (engine.blocked() > 0 && isCheckDue.compareAndSet(false, true)) {
             execute(() -> {
                 isCheckDue.set(false);
+                wasBlocked = true;
                 fetchMore();
             });
         }
@@ -220,9 +226,13 @@ final class Consumption {
         long fitting = Math.min(
                 RabbitSettings.MAX_PREFETCH, (long) ((double) delivery.maxBytes() / usedBytes * engine.held()));
         if (engine.blocked() >= prefetch / 2 && fitting >= 2L * prefetch) {
-            nextPrefetch = (int) fitting;
-            engine.stop();
+            restart((int) fitting);
         }
+    }
+
+    private void restart(int newPrefetch) {
+        nextPrefetch = newPrefetch;
+        engine.stop();
     }
 
     private void received(String receiver, Envelope envelope, BasicProperties properties, byte[] body) {

@@ -19,6 +19,7 @@ import dev.inlay.spring.outbox.OutboxSettings;
 import dev.inlay.spring.outbox.R2dbcDatabase;
 import dev.inlay.spring.outbox.ReactiveInbox;
 import dev.inlay.spring.outbox.SqlDatabase;
+import dev.inlay.spring.outbox.TransactionTracker;
 import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.spi.ConnectionFactory;
@@ -41,6 +42,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ClassUtils;
 
@@ -105,6 +107,7 @@ public class InlayOutboxAutoConfiguration {
     Outbox inlayOutbox(
             ObjectProvider<JdbcDatabases> jdbc,
             ObjectProvider<R2dbcDatabase> r2dbc,
+            ObjectProvider<ReactiveTransactionManager> reactiveManagers,
             InlayRuntime runtime,
             AppIdentity app,
             InlayProperties properties,
@@ -119,7 +122,9 @@ public class InlayOutboxAutoConfiguration {
                 pubsub -> isInMemory(properties, pubsub));
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
-                Stream.<SqlDatabase>concat(jdbc.stream().flatMap(each -> each.all().stream()), r2dbc.stream())
+                Stream.<SqlDatabase>concat(
+                                jdbc.stream().flatMap(each -> each.all().stream()),
+                                r2dbc.stream().flatMap(each -> each.withOthers(reactiveManagers.stream())))
                         .toList(),
                 settings,
                 runtime.client(EventPreparation.class),
@@ -184,6 +189,11 @@ public class InlayOutboxAutoConfiguration {
     static class JdbcConfiguration {
 
         @Bean
+        static TransactionTracker inlayTransactionTracker() {
+            return new TransactionTracker();
+        }
+
+        @Bean
         @Lazy
         JdbcDatabases inlayJdbcDatabases(
                 ObjectProvider<DataSource> dataSources, ObjectProvider<PlatformTransactionManager> managers) {
@@ -225,12 +235,15 @@ public class InlayOutboxAutoConfiguration {
         @Lazy
         @ConditionalOnMissingBean
         ReactiveInbox inlayReactiveInbox(
-                R2dbcDatabase database,
+                R2dbcDatabase primary,
+                ObjectProvider<ReactiveTransactionManager> managers,
                 AppIdentity app,
                 InlayProperties properties,
                 ListableBeanFactory beans,
                 OutboxLifecycle lifecycle) {
-            return new ReactiveInbox(inboxTable(database, app, properties, beans, lifecycle));
+            return new ReactiveInbox(primary.withOthers(managers.stream())
+                    .map(database -> inboxTable(database, app, properties, beans, lifecycle))
+                    .toList());
         }
     }
 }

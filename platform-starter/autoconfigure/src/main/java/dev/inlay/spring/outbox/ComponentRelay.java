@@ -5,12 +5,12 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,8 +53,14 @@ final class ComponentRelay {
     private final TimeSource time;
     private final FailedEvents failed;
 
-    /** Events that the broker has and the table still has, too. */
-    private final Set<Long> published = ConcurrentHashMap.newKeySet();
+    /** Events that the broker has and the table still has, too: their ids with their fingerprints. */
+    private final Map<Long, Integer> published = new ConcurrentHashMap<>();
+
+    /**
+     * What was published when the database failed. A standby that has taken over may have given the same ids to other events, so
+     * these are only deleted after they have been read again.
+     */
+    private final Map<Long, Integer> doubtful = new ConcurrentHashMap<>();
 
     /** The ids of the events in progress, with their keys; of those with the same key, the first. */
     private final Map<Long, String> inProgress = new ConcurrentHashMap<>();
@@ -151,6 +157,7 @@ final class ComponentRelay {
                 .flatMap(this::publish)
                 .doOnSuccess(nothing -> reported = null)
                 .onErrorResume(error -> {
+                    doubtPublished();
                     String reason = ErrorMessages.of(error);
                     if (!reason.equals(reported)) {
                         reported = reason;
@@ -162,6 +169,19 @@ final class ComponentRelay {
                     }
                     return Mono.empty();
                 });
+    }
+
+    private void doubtPublished() {
+        if (!published.isEmpty()) {
+            doubtful.clear();
+            doubtful.putAll(published);
+            published.keySet().removeAll(doubtful.keySet());
+        }
+    }
+
+    private static int fingerprint(StoredEvent event) {
+        return 31 * Arrays.hashCode(event.request().data())
+                + event.request().metadata().hashCode();
     }
 
     private Mono<Void> publish(OutboxTable.Batch batch) {
@@ -181,7 +201,7 @@ final class ComponentRelay {
     }
 
     private Mono<Void> finish(OutboxTable.Batch batch) {
-        List<Long> done = List.copyOf(published);
+        List<Long> done = List.copyOf(published.keySet());
         hasMore = batch.isFull() && !done.isEmpty();
         passed = done.isEmpty() || passed > 0 ? batch.last() : 0;
         if (done.isEmpty()) {
@@ -190,7 +210,7 @@ final class ComponentRelay {
             }
             return Mono.empty();
         }
-        return table.delete(done).doOnSuccess(nothing -> published.removeAll(done));
+        return table.delete(done).doOnSuccess(nothing -> done.forEach(published::remove));
     }
 
     private static Collection<List<StoredEvent>> byKey(List<StoredEvent> events) {
@@ -211,12 +231,14 @@ final class ComponentRelay {
     }
 
     private Mono<StoredEvent> publish(StoredEvent event) {
-        if (published.contains(event.id())) {
+        Integer fingerprint = fingerprint(event);
+        if (fingerprint.equals(published.get(event.id())) || fingerprint.equals(doubtful.remove(event.id()))) {
+            published.put(event.id(), fingerprint);
             return Mono.just(event);
         }
         return send(event)
                 .then(Mono.fromSupplier(() -> {
-                    published.add(event.id());
+                    published.put(event.id(), fingerprint);
                     failed.accepted(event);
                     if (isTroubled && failed.size() == 0) {
                         isTroubled = false;

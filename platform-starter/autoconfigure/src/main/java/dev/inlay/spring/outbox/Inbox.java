@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.time.BlockingCalls;
 import java.util.List;
+import reactor.core.publisher.Mono;
 
 /**
  * Tells events that were handled before from new ones, in the transaction that handles them: a rollback also takes back that the
@@ -21,12 +22,12 @@ public final class Inbox {
 
     /**
      * Whether no committed transaction has asked for this event before. If another one is asking at the same time, this waits
-     * for its end.
+     * for its end. Always true for an event without an id.
      *
      * @throws IllegalStateException outside of a transaction
      */
     public boolean firstTime(CloudEvent<?> event) {
-        return firstTime(InboxTable.id(event));
+        return await(InboxTable.add(event, tables));
     }
 
     /**
@@ -35,7 +36,10 @@ public final class Inbox {
      * @param id at most 500 characters
      */
     public boolean firstTime(String id) {
-        return Boolean.TRUE.equals(
-                BlockingCalls.await(InboxTable.add(id, tables), "a question to the inbox", "ReactiveInbox"));
+        return await(InboxTable.add(id, tables));
+    }
+
+    private static boolean await(Mono<Boolean> question) {
+        return Boolean.TRUE.equals(BlockingCalls.await(question, "a question to the inbox", "ReactiveInbox"));
     }
 }

@@ -8,10 +8,12 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import org.springframework.util.StringUtils;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -38,6 +40,8 @@ public final class InboxTable implements DatabaseService {
     private final TimeSource time;
     private final Schema schema;
     private final Disposable.Swap cleanup = Disposables.swap();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private volatile boolean isMissing;
 
     /**
      * @param app the id of the application. Others may use the same table
@@ -53,19 +57,29 @@ public final class InboxTable implements DatabaseService {
         this.schema = new Schema(database, mayCreate, name, List.of(DEFINITION));
     }
 
-    /** The id of an event, which is unique for its source only. */
-    static String id(CloudEvent<?> event) {
-        return event.source() + "/" + event.id();
-    }
-
     /** Adds an id in the caller's transaction, to the table of its database; false if it is there already. */
     static Mono<Boolean> add(String id, List<InboxTable> tables) {
-        return Flux.fromIterable(tables)
-                .filterWhen(table -> table.database.isInTransaction())
-                .next()
+        return ofTransaction(id, tables).flatMap(table -> table.add(id));
+    }
+
+    /** The same for an event, whose id is unique for its source only. One without an id cannot be recognized, and is always new. */
+    static Mono<Boolean> add(CloudEvent<?> event, List<InboxTable> tables) {
+        String id = event.source() + "/" + event.id();
+        return StringUtils.hasLength(event.id())
+                ? add(id, tables)
+                : ofTransaction(id, tables).map(table -> {
+                    if (!table.hasWarned.getAndSet(true)) {
+                        LOG.warn(
+                                "The inbox cannot recognize the duplicates of an event without an id (cure: an id from its publisher, or firstTime with an id from its data)");
+                    }
+                    return true;
+                });
+    }
+
+    private static Mono<InboxTable> ofTransaction(String id, List<InboxTable> tables) {
+        return CallerTransaction.choose(tables, table -> table.database, table -> table.isMissing)
                 .switchIfEmpty(Mono.error(() -> new IllegalStateException("the inbox was asked for the event '" + id
-                        + "' outside of a transaction (cure: @Transactional at the method that handles the event)")))
-                .flatMap(table -> table.add(id));
+                        + "' outside of a transaction (cure: @Transactional at the method that handles the event)")));
     }
 
     private Mono<Boolean> add(String id) {
@@ -89,6 +103,7 @@ public final class InboxTable implements DatabaseService {
     public Mono<Void> start() {
         return schema.initialize()
                 .onErrorResume(error -> {
+                    isMissing = error instanceof MissingTableException || error instanceof UnsupportedDatabaseException;
                     if (error instanceof NewerFormatException) {
                         return Mono.error(error);
                     } else if (!database.isPrimary()) {

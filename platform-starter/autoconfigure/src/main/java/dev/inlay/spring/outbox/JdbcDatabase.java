@@ -6,16 +6,23 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataRetrievalFailureException;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionOperations;
@@ -25,6 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.retry.Retry;
 
 /**
  * A database with a {@link DataSource}. The transaction of the caller is that of the thread, which JPA has, too; everything else
@@ -36,7 +44,12 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     /** The application needs the connections of its pool itself. */
     private static final int MAX_CONNECTIONS = 2;
 
+    /** Each takes another connection. The lease is renewed each second, so a pool of ten is replaced in three seconds. */
+    private static final int READ_ONLY_RETRIES = 3;
+
     private final DataSource dataSource;
+    private final DataSource limited;
+    private final TransactionProbe probe;
     private final boolean isGlobal;
     private final boolean isPrimary;
 
@@ -62,7 +75,8 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
         this.isGlobal = isGlobal;
         this.isPrimary = isPrimary;
         this.jdbc = new NamedParameterJdbcTemplate(dataSource);
-        DataSource limited = new TimeLimitedDataSource(dataSource, timeout);
+        this.probe = new TransactionProbe(dataSource);
+        this.limited = new TimeLimitedDataSource(dataSource, timeout);
         this.ownJdbc = new NamedParameterJdbcTemplate(limited);
         // Connections of the pool may not commit by themselves.
         this.transactions = new TransactionTemplate(new JdbcTransactionManager(limited));
@@ -87,8 +101,32 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public Mono<Boolean> isInTransaction() {
-        return Mono.fromSupplier(() -> Outbox.isThreadInTransaction()
-                && (isGlobal || TransactionSynchronizationManager.hasResource(dataSource)));
+        return Mono.fromSupplier(() -> ThreadTransaction.isWritable() && (isInGlobalTransaction() || hasTransaction()));
+    }
+
+    @Override
+    public Mono<Boolean> isInInnermostTransaction() {
+        return Mono.fromSupplier(() -> {
+            ThreadTransaction current = ThreadTransaction.current();
+            return isInGlobalTransaction() || (current != null && current.isOf(dataSource));
+        });
+    }
+
+    private boolean isInGlobalTransaction() {
+        ThreadTransaction current = ThreadTransaction.current();
+        return current == null ? isGlobal : current.isGlobal() && (isPrimary || isGlobal);
+    }
+
+    /**
+     * A connection is also bound to the thread after any statement in a transaction of another database. Such a connection is
+     * synchronized without being in a transaction; that of JPA is neither. With JTA, every connection is enlisted.
+     */
+    private boolean hasTransaction() {
+        ThreadTransaction current = ThreadTransaction.current();
+        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
+                && (!connection.isSynchronizedWithTransaction()
+                        || probe.hasTransaction()
+                        || (current != null && current.isGlobal()));
     }
 
     @Override
@@ -100,16 +138,53 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     public Mono<Void> afterCommit(Runnable action) {
         return Mono.fromRunnable(
                 () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    private final Set<Object> laterSavepoints = Collections.newSetFromMap(new IdentityHashMap<>());
+                    private boolean isRolledBack;
+
+                    @Override
+                    public void savepoint(Object savepoint) {
+                        laterSavepoints.add(savepoint);
+                    }
+
+                    @Override
+                    public void savepointRollback(Object savepoint) {
+                        isRolledBack |= !laterSavepoints.contains(savepoint);
+                    }
+
                     @Override
                     public void afterCommit() {
-                        action.run();
+                        if (!isRolledBack) {
+                            action.run();
+                        }
                     }
                 }));
     }
 
     @Override
     public Mono<Long> update(String statement, Map<String, ?> values) {
-        return onOwnThread(() -> transactions.execute(status -> (long) ownJdbc.update(statement, values)));
+        return onOwnThread(() -> transactions.execute(status -> updateOrDiscard(statement, values)))
+                .retryWhen(Retry.max(READ_ONLY_RETRIES)
+                        .filter(JdbcDatabase::isReadOnly)
+                        .onRetryExhaustedThrow((retry, last) -> last.failure()));
+    }
+
+    /** After a failover, the pool would keep its connections to the former primary for half an hour: they are still valid. */
+    private long updateOrDiscard(String statement, Map<String, ?> values) {
+        try {
+            return ownJdbc.update(statement, values);
+        } catch (DataAccessException e) {
+            if (isReadOnly(e)) {
+                ((TimeLimitedDataSource.Discardable) DataSourceUtils.getConnection(limited)).discardOnClose();
+            }
+            throw e;
+        }
+    }
+
+    /** MySQL and MariaDB have an error code for it instead of the standard's state. */
+    private static boolean isReadOnly(Throwable error) {
+        return error.getCause() instanceof SQLException cause
+                && ("25006".equals(cause.getSQLState())
+                        || ("HY000".equals(cause.getSQLState()) && cause.getErrorCode() == 1290));
     }
 
     @Override
@@ -126,6 +201,20 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     @Override
     public void close() {
         threads.dispose();
+    }
+
+    /** Spring tells only a transaction manager whether a connection is in a transaction. */
+    private static final class TransactionProbe extends DataSourceTransactionManager {
+
+        private static final long serialVersionUID = 1L;
+
+        TransactionProbe(DataSource dataSource) {
+            super(dataSource);
+        }
+
+        boolean hasTransaction() {
+            return isExistingTransaction(doGetTransaction());
+        }
     }
 
     private record ResultSetRow(ResultSet result) implements Row {

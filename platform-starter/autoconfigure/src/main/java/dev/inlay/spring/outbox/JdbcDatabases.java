@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** The databases with a {@link DataSource} that the application has transactions in. */
@@ -29,20 +30,24 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
             @Nullable DataSource primary, boolean isGlobal, Collection<PlatformTransactionManager> managers) {
         Set<DataSource> others = new LinkedHashSet<>();
         managers.stream().flatMap(JdbcDatabases::dataSource).forEach(others::add);
-        if (primary != null) {
-            others.remove(primary);
+        // A transaction manager works on the target of this proxy.
+        DataSource main =
+                primary instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : primary;
+        if (main != null) {
+            others.remove(main);
         }
         return new JdbcDatabases(Stream.concat(
-                        Stream.ofNullable(primary).map(dataSource -> new JdbcDatabase(dataSource, isGlobal, true)),
+                        Stream.ofNullable(main).map(dataSource -> new JdbcDatabase(dataSource, isGlobal, true)),
                         others.stream().map(dataSource -> new JdbcDatabase(dataSource, false, false)))
                 .toList());
     }
 
     /** By the name of the property, because the managers of JDBC, JPA and Hibernate have no type in common that has it. */
-    private static Stream<DataSource> dataSource(PlatformTransactionManager manager) {
+    static Stream<DataSource> dataSource(PlatformTransactionManager manager) {
         BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
         return properties.isReadableProperty("dataSource")
-                ? Stream.ofNullable((DataSource) properties.getPropertyValue("dataSource"))
+                        && properties.getPropertyValue("dataSource") instanceof DataSource source
+                ? Stream.of(source)
                 : Stream.empty();
     }
 

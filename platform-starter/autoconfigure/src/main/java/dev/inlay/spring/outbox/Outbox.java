@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -99,9 +98,17 @@ public final class Outbox implements DatabaseService {
 
     /** Empty if the caller is not in a transaction of any of the databases. */
     private Mono<OutboxRelay> ofTransaction() {
-        return Flux.fromIterable(relays)
-                .filterWhen(OutboxRelay::isInTransaction)
-                .next();
+        return CallerTransaction.choose(relays, OutboxRelay::database, OutboxRelay::isTableMissing)
+                .filter(relay -> {
+                    boolean isBypassed =
+                            relay.isTableMissing() && relay.database().isOutboxOptional();
+                    if (isBypassed && !hasWarned.getAndSet(true)) {
+                        LOG.warn(
+                                "Events and changes of jobs do not wait for the commit of a database that has no outbox. A"
+                                        + " rollback does not take them back (cure: inlay.outbox.create-tables=true)");
+                    }
+                    return !isBypassed;
+                });
     }
 
     private Mono<Void> publishAtOnce(PublishRequest event) {
@@ -110,7 +117,7 @@ public final class Outbox implements DatabaseService {
     }
 
     private void warnIfInOtherTransaction(String what, String cure) {
-        if (isThreadInTransaction() && !hasWarned.getAndSet(true)) {
+        if (ThreadTransaction.isWritable() && !hasWarned.getAndSet(true)) {
             LOG.warn(
                     "{} before the end of its transaction, which does not use a database with an"
                             + " outbox. A rollback does not take it back (cure: {} after the commit, or make the"
@@ -118,13 +125,6 @@ public final class Outbox implements DatabaseService {
                     what,
                     cure);
         }
-    }
-
-    /** Whether the thread is in a transaction that may write. After the commit it still counts as active for a while. */
-    static boolean isThreadInTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                && TransactionSynchronizationManager.isSynchronizationActive()
-                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
     }
 
     /** The events that have not been published yet, as of a few seconds ago. */
@@ -154,7 +154,15 @@ public final class Outbox implements DatabaseService {
 
     @Override
     public Mono<Void> start() {
-        return Flux.fromIterable(relays).flatMap(OutboxRelay::start).then();
+        // The primary database creates its tables first: another one may be the same behind a proxy.
+        return start(true).then(start(false));
+    }
+
+    private Mono<Void> start(boolean isPrimary) {
+        return Flux.fromIterable(relays)
+                .filter(relay -> relay.database().isPrimary() == isPrimary)
+                .flatMap(OutboxRelay::start)
+                .then();
     }
 
     @Override

@@ -63,8 +63,12 @@ final class OutboxRelay {
         this.isInMemory = settings.isInMemory();
     }
 
-    Mono<Boolean> isInTransaction() {
-        return database.isInTransaction();
+    SqlDatabase database() {
+        return database;
+    }
+
+    boolean isTableMissing() {
+        return state == TableState.MISSING;
     }
 
     /** Stores a prepared event in the caller's transaction, and publishes it after the commit. */

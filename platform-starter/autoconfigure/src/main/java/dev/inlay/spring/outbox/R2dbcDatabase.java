@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.reactive.TransactionContextManager;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Mono;
@@ -20,17 +24,39 @@ public final class R2dbcDatabase implements SqlDatabase {
 
     private final ConnectionFactory connections;
     private final DatabaseClient client;
+    private final boolean isPrimary;
     private final TimeSource time;
 
     public R2dbcDatabase(ConnectionFactory connections, TimeSource time) {
+        this(connections, true, time);
+    }
+
+    private R2dbcDatabase(ConnectionFactory connections, boolean isPrimary, TimeSource time) {
+        this.isPrimary = isPrimary;
         this.time = time;
         this.connections = connections;
         this.client = DatabaseClient.create(connections);
     }
 
+    /** This database, followed by the others that these managers have transactions in. */
+    public Stream<R2dbcDatabase> withOthers(Stream<ReactiveTransactionManager> managers) {
+        Stream<R2dbcDatabase> others = managers.filter(R2dbcTransactionManager.class::isInstance)
+                .flatMap(manager -> Stream.ofNullable(((R2dbcTransactionManager) manager).getConnectionFactory()))
+                .distinct()
+                .filter(other -> !other.equals(connections))
+                .map(other -> new R2dbcDatabase(other, false, time));
+        return Stream.concat(Stream.of(this), others);
+    }
+
     @Override
     public boolean isPrimary() {
-        return true;
+        return isPrimary;
+    }
+
+    /** Applications that were written when only the primary one could have an outbox must keep working. */
+    @Override
+    public boolean isOutboxOptional() {
+        return !isPrimary;
     }
 
     @Override
@@ -44,8 +70,22 @@ public final class R2dbcDatabase implements SqlDatabase {
                 .map(transaction -> transaction.isActualTransactionActive()
                         && transaction.isSynchronizationActive()
                         && !transaction.isCurrentTransactionReadOnly()
-                        && transaction.hasResource(connections))
+                        && new TransactionProbe(connections).hasTransaction(transaction))
                 .onErrorReturn(NoTransactionException.class, false);
+    }
+
+    /** The resources of a context are in the order in which they were bound. */
+    @Override
+    public Mono<Boolean> isInInnermostTransaction() {
+        return TransactionContextManager.currentContext().map(context -> {
+            TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
+            return context.getResources().keySet().stream()
+                    .filter(key -> key instanceof ConnectionFactory factory
+                            && new TransactionProbe(factory).hasTransaction(transaction))
+                    .reduce((earlier, later) -> later)
+                    .filter(connections::equals)
+                    .isPresent();
+        });
     }
 
     @Override
@@ -57,9 +97,10 @@ public final class R2dbcDatabase implements SqlDatabase {
     public Mono<Void> afterCommit(Runnable action) {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .doOnNext(transaction -> transaction.registerSynchronization(new TransactionSynchronization() {
+                    /** Unlike {@code afterCommit}, this is also called if the caller is in {@code afterCommit} itself. */
                     @Override
-                    public Mono<Void> afterCommit() {
-                        return Mono.fromRunnable(action);
+                    public Mono<Void> afterCompletion(int status) {
+                        return status == STATUS_COMMITTED ? Mono.fromRunnable(action) : Mono.empty();
                     }
                 }))
                 .then();
@@ -79,6 +120,23 @@ public final class R2dbcDatabase implements SqlDatabase {
                 .all()
                 .collectList()
                 .timeout(TIMEOUT, time.scheduler());
+    }
+
+    /**
+     * A connection is also bound to the context after any statement in a transaction of another database. Spring tells only a
+     * transaction manager whether it is in a transaction.
+     */
+    private static final class TransactionProbe extends R2dbcTransactionManager {
+
+        private static final long serialVersionUID = 1L;
+
+        TransactionProbe(ConnectionFactory connections) {
+            super(connections);
+        }
+
+        boolean hasTransaction(TransactionSynchronizationManager transaction) {
+            return isExistingTransaction(doGetTransaction(transaction));
+        }
     }
 
     private record ReadableRow(Readable row) implements Row {

@@ -8,19 +8,25 @@ import reactor.core.publisher.Mono;
 /** {@link Inbox} for R2DBC. Thread-safe. */
 public final class ReactiveInbox {
 
-    private final InboxTable table;
+    private final List<InboxTable> tables;
 
     @InternalApi
     public ReactiveInbox(InboxTable table) {
-        this.table = table;
+        this(List.of(table));
+    }
+
+    /** @param tables one in each database. That of the caller's transaction is used */
+    @InternalApi
+    public ReactiveInbox(List<InboxTable> tables) {
+        this.tables = List.copyOf(tables);
     }
 
     /**
      * Whether no committed transaction has asked for this event before. Fails with {@link IllegalStateException} outside of a
-     * transaction.
+     * transaction. Always true for an event without an id.
      */
     public Mono<Boolean> firstTime(CloudEvent<?> event) {
-        return firstTime(InboxTable.id(event));
+        return InboxTable.add(event, tables);
     }
 
     /**
@@ -29,6 +35,6 @@ public final class ReactiveInbox {
      * @param id at most 500 characters
      */
     public Mono<Boolean> firstTime(String id) {
-        return InboxTable.add(id, List.of(table));
+        return InboxTable.add(id, tables);
     }
 }

@@ -29,6 +29,16 @@ public interface SqlDatabase {
     /** Whether the caller is in a transaction of this database that may write. */
     Mono<Boolean> isInTransaction();
 
+    /** Whether the caller's transaction of this database has begun after those that it has of others. */
+    default Mono<Boolean> isInInnermostTransaction() {
+        return isInTransaction();
+    }
+
+    /** Whether events are published at once in its transactions if it has no outbox. Otherwise they are refused. */
+    default boolean isOutboxOptional() {
+        return false;
+    }
+
     /** Changes rows in the caller's transaction. Returns their number. */
     Mono<Long> updateInTransaction(String statement, Map<String, ?> values);
 

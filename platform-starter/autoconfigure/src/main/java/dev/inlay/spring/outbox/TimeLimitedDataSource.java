@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -15,6 +16,13 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  * hour. The application, which shares the pool, gets them back without the limit.
  */
 final class TimeLimitedDataSource extends DelegatingDataSource {
+
+    /** What its connections implement, too. */
+    interface Discardable {
+
+        /** Ends the connection to the server instead of leaving it to the pool. */
+        void discardOnClose();
+    }
 
     private final int timeoutMillis;
 
@@ -27,9 +35,19 @@ final class TimeLimitedDataSource extends DelegatingDataSource {
     public Connection getConnection() throws SQLException {
         Connection connection = super.getConnection();
         int previous = limit(connection);
+        AtomicBoolean isDiscarded = new AtomicBoolean();
         return (Connection) Proxy.newProxyInstance(
-                Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                Discardable.class.getClassLoader(),
+                new Class<?>[] {Connection.class, Discardable.class},
+                (proxy, method, arguments) -> {
+                    if (method.getDeclaringClass() == Discardable.class) {
+                        isDiscarded.set(true);
+                        return null;
+                    }
                     if (method.getName().equals("close")) {
+                        if (isDiscarded.get()) {
+                            abort(connection);
+                        }
                         removeLimit(connection, previous);
                     }
                     return call(connection, method, arguments);
@@ -45,6 +63,15 @@ final class TimeLimitedDataSource extends DelegatingDataSource {
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
+        }
+    }
+
+    /** The pool notices it by the failure of the next call, which removes the limit. */
+    private static void abort(Connection connection) {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException unsupported) {
+            // It stays in the pool.
         }
     }
 

@@ -35,6 +35,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
@@ -154,6 +156,22 @@ class JobOutboxTests {
                 .block(LIMIT);
 
         awaitJobs("kept", "committed");
+    }
+
+    @Test
+    void a_job_that_is_scheduled_after_the_commit_is_scheduled_at_once() {
+        startJdbc(ENABLED, "--spring.datasource.hikari.auto-commit=false");
+
+        commit(
+                shop.getBean(JobClient.class),
+                jobs -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        jobs.schedule("late", LATER);
+                    }
+                }));
+
+        assertThat(names()).containsExactly("late");
     }
 
     @Test

@@ -114,6 +114,26 @@ class SeveralDatabasesTests {
     }
 
     @Test
+    void a_transaction_without_a_table_leaves_the_event_to_the_one_around_it() {
+        ConfigurableApplicationContext shop = start();
+        try (JdbcDatabase orders = new JdbcDatabase(shop.getBean("orders", DataSource.class), false, true)) {
+            new OutboxTable(orders, new OutboxSettings("shop", "inlay_outbox", any -> true, LIMIT, any -> false))
+                    .initialize()
+                    .block(LIMIT);
+        }
+        PublishClient publish = shop.getBean(PublishClient.class);
+        broker.rejects = message -> true;
+
+        inTransaction(
+                shop,
+                "orderTransactions",
+                outer -> inTransaction(shop, "customerTransactions", inner -> publish.blocking()
+                        .publish("pubsub", "orders", "1")));
+
+        assertThat(waiting(shop, "orders")).isOne();
+    }
+
+    @Test
     void the_inbox_remembers_an_event_in_the_database_whose_transaction_handles_it() {
         ConfigurableApplicationContext shop = start("--inlay.outbox.create-tables=true");
         Inbox inbox = shop.getBean(Inbox.class);

@@ -1,0 +1,32 @@
+package dev.inlay.spring.outbox;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Chooses the database in which the outbox and the inbox write for a caller. */
+final class CallerTransaction {
+
+    private CallerTransaction() {}
+
+    /**
+     * The table in the database of the innermost transaction; if it is missing, that of a transaction around it. Empty if the caller
+     * is in no transaction of these databases. Stays on the caller's thread.
+     */
+    static <T> Mono<T> choose(List<T> tables, Function<T, SqlDatabase> database, Predicate<T> isMissing) {
+        return Flux.fromIterable(tables)
+                .filterWhen(table -> database.apply(table).isInTransaction())
+                .collectList()
+                .flatMap(active -> {
+                    Flux<T> usable = Flux.fromIterable(active).filter(isMissing.negate());
+                    return active.size() < 2
+                            ? Mono.justOrEmpty(active.stream().findFirst())
+                            : usable.filterWhen(table -> database.apply(table).isInInnermostTransaction())
+                                    .switchIfEmpty(usable)
+                                    .next()
+                                    .defaultIfEmpty(active.get(0));
+                });
+    }
+}

@@ -14,6 +14,7 @@ import com.google.protobuf.Struct;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.Value;
 import dev.inlay.codec.JsonText;
+import dev.inlay.codec.internal.Unicode;
 import dev.inlay.internal.memory.BulkLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class JsonValues {
             case START_OBJECT -> readObject(json, depth);
             case START_ARRAY -> readList(json, depth);
             case VALUE_STRING ->
-                isUnicode(json.getText())
+                Unicode.isValid(json.getText())
                         ? Value.newBuilder().setStringValue(json.getText()).build()
                         : null;
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(json.getText());
@@ -95,7 +96,7 @@ final class JsonValues {
             String name = json.currentName();
             json.nextToken();
             Value field = read(json, depth + 1);
-            if (field == null || !isUnicode(name)) {
+            if (field == null || !Unicode.isValid(name)) {
                 return null;
             }
             object.putFields(name, field);
@@ -113,11 +114,6 @@ final class JsonValues {
             list.addValues(element);
         }
         return Value.newBuilder().setListValue(list).build();
-    }
-
-    /** JSON can escape half of a surrogate pair, which protobuf would replace by a question mark. */
-    private static boolean isUnicode(String text) {
-        return text.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE);
     }
 
     private static Value number(String text) {

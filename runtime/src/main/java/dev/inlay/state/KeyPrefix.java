@@ -1,5 +1,6 @@
 package dev.inlay.state;
 
+import dev.inlay.codec.internal.Unicode;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.error.CommonError;
@@ -79,11 +80,11 @@ final class KeyPrefix {
         if (key.contains(SEPARATOR)) {
             throw illegal(store, key);
         }
-        if (key.isEmpty()) {
+        if (key.isEmpty() || !Unicode.isValid(key)) {
+            String problem =
+                    key.isEmpty() ? "is empty (expected: text)" : "has an unpaired surrogate (expected: valid Unicode)";
             throw new StateStoreException(
-                    CommonError.BAD_REQUEST,
-                    CommonError.BAD_REQUEST.text("the state key is empty (expected: text)"),
-                    null);
+                    CommonError.BAD_REQUEST, CommonError.BAD_REQUEST.text("the state key " + problem), null);
         }
         return text.isEmpty() ? key : text.concat(key);
     }

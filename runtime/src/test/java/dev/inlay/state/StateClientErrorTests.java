@@ -76,6 +76,12 @@ class StateClientErrorTests {
     }
 
     @Test
+    void a_key_that_would_become_another_one_in_utf_8_is_rejected() {
+        assertThat(failureOf(client.save("a\ud83d", 1))).hasMessageContaining("unpaired surrogate");
+        assertThat(store.requests).isEmpty();
+    }
+
+    @Test
     void an_unknown_store_and_missing_configuration_have_different_errors() {
         StateStoreException missing = failureOf(client.store("other").get("k", Integer.class));
         assertThat(missing.code()).isEqualTo(StateError.STORE_NOT_FOUND);

@@ -3,6 +3,7 @@ package dev.inlay.app;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageHeaders;
 import io.grpc.Channel;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -29,5 +30,10 @@ public interface AppChannel {
      */
     default @Nullable Channel grpc() {
         return null;
+    }
+
+    /** Converts headers whose values are text, unlike those that are passed on from another request, for {@link #invoke}. */
+    default MessageHeaders encode(MessageHeaders text) {
+        return text;
     }
 }

@@ -7,6 +7,7 @@ import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageFilter;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.grpc.Channel;
@@ -70,7 +71,11 @@ public final class AppChannels {
         Function<InvokeRequest, Mono<InvokeResponse>> filtered =
                 MessageFilter.chain(List.of(pipeline), guarded(options, client, health)::invoke);
         return new AppConnection(
-                options, filtered::apply, health, port, client.close().onErrorComplete());
+                options,
+                new HttpApplication(filtered::apply),
+                health,
+                port,
+                client.close().onErrorComplete());
     }
 
     private static AppConnection grpc(
@@ -93,6 +98,22 @@ public final class AppChannels {
                 health,
                 port,
                 connection.close());
+    }
+
+    /** Gets text in headers as UTF-8, as from Dapr. */
+    private record HttpApplication(AppChannel application) implements AppChannel {
+
+        @Override
+        public Mono<InvokeResponse> invoke(InvokeRequest request) {
+            return application.invoke(request);
+        }
+
+        @Override
+        public MessageHeaders encode(MessageHeaders text) {
+            MessageHeaders.Builder encoded = MessageHeaders.builder();
+            text.forEach((name, values) -> values.forEach(value -> encoded.add(name, HttpAppHeaders.utf8(value))));
+            return encoded.build();
+        }
     }
 
     /** Adds the channel for the application's own gRPC services. */

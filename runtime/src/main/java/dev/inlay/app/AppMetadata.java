@@ -2,6 +2,7 @@ package dev.inlay.app;
 
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.message.PercentEncoding;
 import dev.inlay.message.StandardHttpHeaders;
 import io.grpc.Metadata;
 import java.nio.charset.StandardCharsets;
@@ -58,11 +59,22 @@ final class AppMetadata {
         headers.forEach((name, values) -> {
             String lower = name.toLowerCase(Locale.ROOT);
             if (!isCallSpecific(lower)) {
-                add(metadata, lower, values);
+                boolean isBinary = lower.endsWith(Metadata.BINARY_HEADER_SUFFIX);
+                add(
+                        metadata,
+                        lower,
+                        isBinary
+                                ? values
+                                : values.stream().map(AppMetadata::printable).toList());
             }
         });
         addTrace(metadata, headers);
         return metadata;
+    }
+
+    /** gRPC allows only printable ASCII in a value, and would replace the other characters. */
+    private static String printable(String value) {
+        return value.chars().allMatch(c -> c >= ' ' && c <= '~') ? value : PercentEncoding.encodeSegment(value);
     }
 
     static boolean isCallSpecific(String lowerCaseName) {

@@ -245,7 +245,8 @@ public final class HttpAppChannel implements AppChannel {
     private static void writeHeaders(InvokeRequest request, HttpHeaders headers) {
         HttpAppHeaders.of(request.headers()).forEach((name, values) -> {
             if (!name.equalsIgnoreCase(HOST)) {
-                headers.set(name, values);
+                headers.remove(name);
+                values.forEach(value -> headers.add(name, HttpAppHeaders.writable(value)));
             }
         });
         long length = request.body().length();

@@ -5,6 +5,7 @@ import dev.inlay.message.GrpcNames;
 import dev.inlay.message.HopByHopHeaders;
 import dev.inlay.message.MessageHeaders;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Set;
@@ -38,6 +39,22 @@ public final class HttpAppHeaders {
         });
         String trace = headers.contains(TRACE_PARENT) ? null : traceParent(headers.first(TRACE_BIN));
         return trace == null ? result.build() : result.set(TRACE_PARENT, trace).build();
+    }
+
+    /** Text as UTF-8, with one character for each byte, which is how headers are written. */
+    static String utf8(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return bytes.length == text.length() ? text : new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /** The value for a connection, which would have question marks for the characters that are not one byte. */
+    static String writable(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (value.charAt(i) > 0xff) {
+                return utf8(value);
+            }
+        }
+        return value;
     }
 
     private static boolean isName(String name) {

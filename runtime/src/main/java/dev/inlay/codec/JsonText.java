@@ -41,12 +41,37 @@ public final class JsonText {
      * @throws CodecException if the document has none or is invalid
      */
     public static byte[] compact(byte[] document) {
+        return first(document, false);
+    }
+
+    /**
+     * The only value of a document, without insignificant white space.
+     *
+     * @throws CodecException if the document has none, is invalid, or has anything after the value
+     */
+    public static byte[] document(byte[] document) {
+        return first(document, true);
+    }
+
+    /** Whether these bytes are exactly one valid value. */
+    public static boolean isDocument(byte[] bytes) {
+        try {
+            return document(bytes).length > 0;
+        } catch (CodecException notJson) {
+            return false;
+        }
+    }
+
+    private static byte[] first(byte[] document, boolean isOnly) {
         try (JsonParser json = FACTORY.createParser(document)) {
             if (json.nextToken() == null) {
                 throw new IOException("it is empty");
             }
             byte[] value = current(json, document);
             json.finishToken();
+            if (isOnly && json.nextToken() != null) {
+                throw new IOException("it has more than one value");
+            }
             return value;
         } catch (IOException e) {
             throw new CodecException("the value is not JSON: " + e.getMessage(), e);

@@ -57,7 +57,10 @@ final class AppReceiver implements EventReceiver {
         return post(
                 application,
                 event.path(),
-                event.headers(trace),
+                // With this header, libraries would take the body for the data of the event, not for all of it.
+                application.encode(event.headers(trace).toBuilder()
+                        .remove("ce-specversion")
+                        .build()),
                 event.toJson(),
                 AppReceiver::readStatus,
                 DeliveryStatus.NOT_FOUND);

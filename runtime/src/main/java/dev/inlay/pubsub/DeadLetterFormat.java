@@ -3,6 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonText;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.event.BinaryMode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ record DeadLetterFormat(String appId, Subscription subscription) {
     /** The message that replays a dead letter. It has no time to live, because the first one may be over. */
     BrokerMessage replayed(BrokerMessage letter, String topic) {
         Map<String, String> metadata = plain(letter.metadata());
-        metadata.keySet().removeIf(("ce_" + EXPIRATION)::equalsIgnoreCase);
+        metadata.keySet().removeIf(name -> EXPIRATION.equals(BinaryMode.attribute(name)));
         Map<String, byte[]> event = isRaw(subscription) ? new HashMap<>() : attributes(letter);
         return new BrokerMessage(
                 topic, event.remove(EXPIRATION) == null ? letter.data() : JsonText.object(event), metadata);

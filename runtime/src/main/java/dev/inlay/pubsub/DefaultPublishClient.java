@@ -1,8 +1,14 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.JsonText;
 import dev.inlay.codec.TypedValue;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.message.MessageHeaders;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -13,14 +19,42 @@ record DefaultPublishClient(Function<PublishRequest, Mono<Void>> publisher, Json
     @Override
     public Mono<Void> publish(String pubsub, String topic, @Nullable Object event, PublishOptions options) {
         return Mono.defer(() -> {
-            boolean isBinary = event instanceof byte[];
-            byte[] data = event instanceof byte[] bytes ? bytes : TypedValue.encode(event, json);
             String contentType = options.contentType();
-            if (contentType.isEmpty()) {
-                contentType = isBinary ? "application/octet-stream" : "application/json";
+            byte[] data;
+            if ((event instanceof TypedValue<?> typed ? typed.value() : event) instanceof CloudEvent<?> ready) {
+                data = toJson(ready, dataType(event), options);
+                contentType = EventEnvelope.CONTENT_TYPE;
+            } else {
+                contentType = contentType.isEmpty() ? EventData.defaultType(event) : contentType;
+                data = EventData.encode(event, Object.class, ContentType.of(contentType), json);
             }
             return publisher.apply(
                     new PublishRequest(pubsub, topic, data, contentType, options.metadata(), MessageHeaders.empty()));
         });
+    }
+
+    private static Type dataType(@Nullable Object event) {
+        return event instanceof TypedValue<?> typed && typed.type().type() instanceof ParameterizedType generic
+                ? generic.getActualTypeArguments()[0]
+                : Object.class;
+    }
+
+    private byte[] toJson(CloudEvent<?> event, Type dataType, PublishOptions options) {
+        Map<String, byte[]> fields = new LinkedHashMap<>();
+        event.extensions().forEach((name, value) -> fields.put(name, json.encode(value)));
+        Object data = event.data();
+        if (data != null) {
+            String contentType = options.contentType();
+            if (contentType.isEmpty() || ContentType.of(contentType).is(EventEnvelope.TYPE_OF_EVENT)) {
+                contentType = event.extensions().get(EventData.CONTENT_TYPE) instanceof String own
+                        ? own
+                        : EventData.defaultType(data);
+            }
+            fields.remove(EventData.DATA);
+            fields.remove(EventData.BASE64);
+            EventData.write(EventData.encode(data, dataType, ContentType.of(contentType), json), contentType, fields);
+        }
+        EventEnvelope.addAttributes(event, options.metadata(), fields);
+        return JsonText.object(fields);
     }
 }

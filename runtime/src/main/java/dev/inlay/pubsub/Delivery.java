@@ -86,7 +86,7 @@ final class Delivery implements MessageBroker.MessageHandler {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }
-            path = rules.path(event::toJson, skipsFailedRules);
+            path = rules.path(event::toRoutedJson, skipsFailedRules);
         } catch (CodecException | IllegalArgumentException invalid) {
             if (dropsInvalid) {
                 String reason = ErrorMessages.of(invalid)

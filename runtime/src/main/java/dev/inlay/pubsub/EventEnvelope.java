@@ -3,6 +3,8 @@ package dev.inlay.pubsub;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
+import dev.inlay.internal.event.BinaryMode;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
 import dev.inlay.telemetry.TraceHeaders;
@@ -11,8 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class EventEnvelope {
 
     static final String CONTENT_TYPE = "application/cloudevents+json";
+    static final ContentType TYPE_OF_EVENT = ContentType.of(CONTENT_TYPE);
     static final String TTL = "ttlInSeconds";
     static final String RAW_PAYLOAD = "rawPayload";
     static final String TRACE_PARENT = "traceparent";
@@ -40,14 +43,10 @@ final class EventEnvelope {
     private static final String DEFAULT_SOURCE = "Dapr";
     private static final String TYPE = "type";
     private static final String DEFAULT_TYPE = "com.dapr.event.sent";
-    private static final String BINARY = "application/octet-stream";
-    private static final String PROTOBUF_EVENT = "application/cloudevents+protobuf";
-    private static final String DATA_CONTENT_TYPE = "datacontenttype";
+    private static final String SPEC_VERSION = "specversion";
+    private static final String PUBSUB = "pubsubname";
     private static final Set<String> MESSAGE_FIELDS =
-            Set.of("id", SOURCE, TYPE, "specversion", DATA_CONTENT_TYPE, "data", "data_base64");
-
-    /** The prefix of attributes in the metadata of a message that has nothing but the data of its event. */
-    private static final String ATTRIBUTE = "ce_";
+            Set.of("id", SOURCE, TYPE, SPEC_VERSION, EventData.CONTENT_TYPE, EventData.DATA, EventData.BASE64);
 
     /** The attributes that {@link CloudEvent} has as components. */
     private static final Set<String> NAMED_ATTRIBUTES =
@@ -58,6 +57,12 @@ final class EventEnvelope {
     private static volatile FormattedSecond latestSecond = FormattedSecond.of(Instant.EPOCH);
 
     private final Map<String, byte[]> fields;
+
+    /** The fields of the message if it is a JSON object but no event; otherwise null. The whole object is the data then. */
+    private @Nullable Map<String, byte[]> plainFields;
+
+    /** Whether the message itself is the JSON that applications get by HTTP. */
+    private boolean isMessage;
 
     private record FormattedSecond(long epochSecond, String text) {
 
@@ -79,47 +84,81 @@ final class EventEnvelope {
      * @throws CodecException if the request says that it is a CloudEvent and is not
      */
     static EventEnvelope of(PublishRequest request, String source, MessageHeaders trace, Instant now) {
-        EventEnvelope event = hasType(request.contentType(), CONTENT_TYPE)
-                ? new EventEnvelope(JsonText.fields(request.data()))
-                : wrapped(request, source);
+        ContentType type = ContentType.of(request.contentType());
+        EventEnvelope event = type.is(TYPE_OF_EVENT) ? ready(request.data(), type) : wrapped(request, source);
         if (MessageIds.isEmpty(event.fields.get("id"))) {
             event.set("id", RandomIds.uuid());
         }
         event.setDefault("time", second(now));
         event.setDefault(SOURCE, DEFAULT_SOURCE);
         event.setDefault(TYPE, DEFAULT_TYPE);
-        event.setDefault("specversion", "1.0");
+        event.setDefault(SPEC_VERSION, "1.0");
         event.setTrace(trace);
         event.set("topic", request.topic());
-        event.set("pubsubname", request.pubsub());
+        event.set(PUBSUB, request.pubsub());
         return event;
     }
 
+    /** Refuses what no subscriber could read. */
+    private static EventEnvelope ready(byte[] json, ContentType type) {
+        byte[] utf8 = type.isUtf8(json) ? json : ContentType.TEXT.encode(type.decode(json));
+        EventEnvelope event = new EventEnvelope(JsonText.fields(JsonText.document(utf8)));
+        if (event.fields.containsKey(EventData.BASE64)) {
+            event.data();
+        }
+        return event;
+    }
+
+    /** Adds the attributes of an event to its other fields. Metadata replace them, and empty ones get their defaults. */
+    static void addAttributes(CloudEvent<?> ready, Map<String, String> metadata, Map<String, byte[]> fields) {
+        EventEnvelope event = new EventEnvelope(fields);
+        event.set(SPEC_VERSION, "1.0");
+        event.set("id", ready.id());
+        event.set(SOURCE, ready.source().isEmpty() ? DEFAULT_SOURCE : ready.source());
+        event.set(TYPE, ready.type().isEmpty() ? DEFAULT_TYPE : ready.type());
+        if (ready.time() != null) {
+            event.set("time", ready.time().toString());
+        }
+        if (ready.subject() != null) {
+            event.set("subject", ready.subject());
+        }
+        event.override(metadata);
+    }
+
     private static EventEnvelope wrapped(PublishRequest request, String source) {
-        Map<String, String> overrides = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        overrides.putAll(request.metadata());
         EventEnvelope event = new EventEnvelope(new LinkedHashMap<>());
-        event.set("id", overrides.getOrDefault("cloudevent.id", RandomIds.uuid()));
-        event.set(SOURCE, overrides.getOrDefault("cloudevent.source", source));
-        event.set(TYPE, overrides.getOrDefault("cloudevent.type", DEFAULT_TYPE));
+        event.set("id", RandomIds.uuid());
+        event.set(SOURCE, source);
+        event.set(TYPE, DEFAULT_TYPE);
+        event.override(request.metadata());
+        String contentType = request.contentType().isEmpty() ? "text/plain" : request.contentType();
+        EventData.write(request.data(), contentType, event.fields);
+        request.attributes().forEach(event::set);
+        return event;
+    }
+
+    /** Applies metadata such as {@code cloudevent.type}. */
+    private void override(Map<String, String> metadata) {
+        if (metadata.isEmpty()) {
+            return;
+        }
+        Map<String, String> overrides = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        overrides.putAll(metadata);
+        for (String name : List.of("id", SOURCE, TYPE, TRACE_STATE)) {
+            String value = overrides.get("cloudevent." + name);
+            if (value != null) {
+                set(name, value);
+            }
+        }
         String subject = overrides.getOrDefault("cloudevent.subject", "");
         if (!subject.isEmpty()) {
-            event.set("subject", subject);
+            set("subject", subject);
         }
         String trace = overrides.getOrDefault("cloudevent.traceparent", overrides.get("cloudevent.traceid"));
         if (trace != null) {
-            event.set(TRACE_ID, trace);
-            event.set(TRACE_PARENT, trace);
+            set(TRACE_ID, trace);
+            set(TRACE_PARENT, trace);
         }
-        String state = overrides.get("cloudevent.tracestate");
-        if (state != null) {
-            event.set(TRACE_STATE, state);
-        }
-        String contentType = request.contentType().isEmpty() ? "text/plain" : request.contentType();
-        event.set(DATA_CONTENT_TYPE, contentType);
-        event.setData(request.data(), contentType);
-        request.attributes().forEach(event::set);
-        return event;
     }
 
     /**
@@ -129,42 +168,84 @@ final class EventEnvelope {
      * @throws CodecException if there is none
      */
     static EventEnvelope received(BrokerMessage message, String pubsub, boolean isRaw) {
-        EventEnvelope event = isRaw
-                ? ofRawPayload(message, pubsub)
-                : isBinary(message) ? ofAttributes(message) : new EventEnvelope(JsonText.fields(message.data()));
+        EventEnvelope event = isRaw ? ofRawPayload(message, pubsub, ContentType.BYTES) : ofMessage(message, pubsub);
         event.continueTrace(message.metadata());
         return event;
     }
 
-    /** Whether the message has the data only, and the attributes of the event in its metadata. */
-    static boolean isBinary(BrokerMessage message) {
-        return hasType(message.metadata().getOrDefault("content-type", ""), BINARY);
+    private static EventEnvelope ofMessage(BrokerMessage message, String pubsub) {
+        Map<String, String> attributes = BinaryMode.attributes(message.metadata());
+        String contentType = BinaryMode.contentType(message.metadata());
+        // Dapr knows the binary mode by this content type alone.
+        boolean isBinary = attributes.containsKey(SPEC_VERSION)
+                ? !ContentType.of(contentType).is(TYPE_OF_EVENT)
+                : ContentType.of(message.metadata().getOrDefault("content-type", ""))
+                        .is(ContentType.BYTES);
+        if (isBinary && !isOfRuntime(message.data())) {
+            return ofAttributes(attributes, contentType, message.data());
+        }
+        Map<String, byte[]> fields = JsonText.fields(message.data());
+        boolean isEvent = fields.containsKey(SPEC_VERSION)
+                || fields.containsKey(EventData.DATA)
+                || fields.containsKey(EventData.BASE64);
+        EventEnvelope event = isEvent ? new EventEnvelope(fields) : ofPlainJson(message, pubsub, fields);
+        event.isMessage = true;
+        return event;
     }
 
-    private static EventEnvelope ofRawPayload(BrokerMessage message, String pubsub) {
+    /** Whether a runtime has written this event. Its publisher may have passed on the headers of another message as metadata. */
+    private static boolean isOfRuntime(byte[] data) {
+        if (data.length == 0 || data[0] != '{') {
+            return false;
+        }
+        try {
+            return JsonText.fields(data).keySet().containsAll(List.of(SPEC_VERSION, PUBSUB));
+        } catch (CodecException notJson) {
+            return false;
+        }
+    }
+
+    private static EventEnvelope ofRawPayload(BrokerMessage message, String pubsub, ContentType type) {
         EventEnvelope event = new EventEnvelope(new LinkedHashMap<>());
         event.set("id", Objects.requireNonNullElseGet(MessageIds.of(message), RandomIds::uuid));
-        event.set("specversion", "1.0");
-        event.set(DATA_CONTENT_TYPE, BINARY);
+        event.set(SPEC_VERSION, "1.0");
         event.set(SOURCE, DEFAULT_SOURCE);
         event.set(TYPE, DEFAULT_TYPE);
         event.set("topic", message.topic());
-        event.set("pubsubname", pubsub);
-        event.setData(message.data(), BINARY);
+        event.set(PUBSUB, pubsub);
+        EventData.write(message.data(), type.mediaType(), event.fields);
         return event;
     }
 
-    private static EventEnvelope ofAttributes(BrokerMessage message) {
-        EventEnvelope event = new EventEnvelope(new LinkedHashMap<>());
-        message.metadata().forEach((name, value) -> {
-            String attribute = name.toLowerCase(Locale.ROOT);
-            if (attribute.startsWith(ATTRIBUTE)) {
-                event.set(attribute.substring(ATTRIBUTE.length()), value);
+    /** Its {@code id} and {@code expiration} are those of an order or a coupon, not those of the event. */
+    private static EventEnvelope ofPlainJson(BrokerMessage message, String pubsub, Map<String, byte[]> fields) {
+        EventEnvelope event = ofRawPayload(message, pubsub, ContentType.JSON);
+        event.plainFields = fields;
+        for (String name : List.of(SOURCE, TYPE, TRACE_ID, TRACE_PARENT, TRACE_STATE)) {
+            String value = EventData.text(fields, name);
+            if (value != null) {
+                event.set(name, value);
             }
-        });
-        event.set(DATA_CONTENT_TYPE, BINARY);
-        event.setData(message.data(), BINARY);
+        }
         return event;
+    }
+
+    private static EventEnvelope ofAttributes(Map<String, String> attributes, String contentType, byte[] data) {
+        EventEnvelope event = new EventEnvelope(new LinkedHashMap<>());
+        attributes.forEach(event::set);
+        event.fields.remove(EventData.DATA);
+        event.fields.remove(EventData.BASE64);
+        String type = attributes.getOrDefault(EventData.CONTENT_TYPE, contentType);
+        if (type.isEmpty()) {
+            type = (JsonText.isDocument(data) ? ContentType.JSON : ContentType.BYTES).mediaType();
+        }
+        EventData.write(data, type, event.fields);
+        return event;
+    }
+
+    /** Whether the message itself is the JSON that applications get by HTTP. */
+    boolean isMessage() {
+        return isMessage;
     }
 
     /** Takes the trace from the metadata of the message if the event has none. */
@@ -178,33 +259,6 @@ final class EventEnvelope {
         if (state != null) {
             setDefault(TRACE_STATE, state);
         }
-    }
-
-    private void setData(byte[] data, String contentType) {
-        if (hasType(contentType, BINARY) || hasType(contentType, PROTOBUF_EVENT)) {
-            set("data_base64", Base64.getEncoder().encodeToString(data));
-            return;
-        }
-        try {
-            if (hasType(contentType, "application/json")) {
-                fields.put("data", JsonText.compact(data));
-                return;
-            }
-        } catch (CodecException notJson) {
-            // Dapr publishes it as text.
-        }
-        set("data", new String(data, StandardCharsets.UTF_8));
-    }
-
-    private static boolean hasType(String contentType, String expected) {
-        if (contentType.equals(expected)) {
-            return true;
-        }
-        int end = contentType.indexOf(';');
-        return (end < 0 ? contentType : contentType.substring(0, end))
-                .strip()
-                .toLowerCase(Locale.ROOT)
-                .equals(expected);
     }
 
     private void setTrace(MessageHeaders trace) {
@@ -284,18 +338,16 @@ final class EventEnvelope {
     /** A field that is text; null if it is absent or something else. */
     @Nullable
     String text(String name) {
-        byte[] value = fields.get(name);
-        return value != null && value[0] == '"' ? JsonText.text(value) : null;
+        return EventData.text(fields, name);
     }
 
-    /** The data as bytes: text and binary data without quotes, other values as JSON. */
+    /**
+     * The data as bytes: text and binary data without quotes, other values as JSON.
+     *
+     * @throws CodecException if they are not valid base64
+     */
     byte[] data() {
-        String base64 = text("data_base64");
-        if (base64 != null) {
-            return Base64.getDecoder().decode(base64);
-        }
-        String text = hasType(textOrEmpty(DATA_CONTENT_TYPE), "application/json") ? null : text("data");
-        return text == null ? fields.getOrDefault("data", new byte[0]) : text.getBytes(StandardCharsets.UTF_8);
+        return EventData.read(fields);
     }
 
     /** A field that is text; empty if it is absent or something else. */
@@ -331,7 +383,7 @@ final class EventEnvelope {
                 textOrEmpty(TYPE),
                 time("time"),
                 text("subject"),
-                data(dataType, json),
+                EventData.decode(fields, dataType, json),
                 extensions);
     }
 
@@ -344,24 +396,27 @@ final class EventEnvelope {
         return id[0] == '"' ? JsonText.text(id) : new String(id, StandardCharsets.UTF_8);
     }
 
-    private @Nullable Object data(Type type, JsonCodec json) {
-        byte[] data = data();
-        if (type == byte[].class) {
-            return data;
-        } else if (data.length == 0) {
-            return null;
-        }
-        boolean isJsonText = data[0] == '"' && hasType(textOrEmpty("datacontenttype"), "application/json");
-        return type == String.class && !isJsonText ? new String(data, StandardCharsets.UTF_8) : json.decode(data, type);
+    /** The fields that routing rules see. */
+    byte[] toRoutedJson() {
+        return JsonText.object(plainFields == null ? fields : withPlainFields());
     }
 
     byte[] toJson() {
-        return JsonText.object(fields);
+        return JsonText.object(plainFields == null ? fields : plainFields);
+    }
+
+    /** Dapr takes the fields of any JSON object for attributes. */
+    private Map<String, byte[]> withPlainFields() {
+        Map<String, byte[]> all = new LinkedHashMap<>(fields);
+        if (plainFields != null) {
+            all.putAll(plainFields);
+        }
+        return all;
     }
 
     /** The attributes for which messages of gRPC have no field of their own, as JSON. */
     byte[] extensions() {
-        Map<String, byte[]> extensions = new LinkedHashMap<>(fields);
+        Map<String, byte[]> extensions = withPlainFields();
         extensions.keySet().removeAll(MESSAGE_FIELDS);
         return JsonText.object(extensions);
     }

@@ -24,7 +24,8 @@ public interface PublishClient {
     /**
      * Publishes an event.
      *
-     * @param event bytes become the data of the CloudEvent unchanged; other values are converted to JSON
+     * @param event bytes become the data of the CloudEvent unchanged, and so does text if the content type is not JSON. A
+     *     {@link CloudEvent} is published with its own attributes. Other values are converted to JSON
      */
     Mono<Void> publish(String pubsub, String topic, @Nullable Object event, PublishOptions options);
 

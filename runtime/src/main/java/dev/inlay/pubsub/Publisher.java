@@ -4,6 +4,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.block.ComponentClient;
 import dev.inlay.block.ComponentSettings;
 import dev.inlay.codec.CodecException;
+import dev.inlay.codec.internal.Unicode;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
@@ -190,6 +191,7 @@ final class Publisher {
         Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         metadata.putAll(request.metadata());
         try {
+            checkUnicode(metadata);
             BrokerMessage raw = new BrokerMessage(request.topic(), request.data(), metadata);
             Duration ttl = raw.timeToLive();
             if (ttl != null) {
@@ -218,6 +220,16 @@ final class Publisher {
         } catch (IllegalArgumentException e) {
             throw invalidMetadata(request, ErrorMessages.of(e));
         }
+    }
+
+    /** Brokers would write a question mark for half of a surrogate pair. */
+    private static void checkUnicode(Map<String, String> metadata) {
+        metadata.forEach((name, value) -> {
+            if (!Unicode.isValid(name) || !Unicode.isValid(value)) {
+                throw new IllegalArgumentException(
+                        "'" + name + "' has an unpaired surrogate (expected: valid Unicode)");
+            }
+        });
     }
 
     private static InlayException invalidMetadata(PublishRequest request, String problem) {

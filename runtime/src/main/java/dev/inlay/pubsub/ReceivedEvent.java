@@ -14,14 +14,14 @@ record ReceivedEvent(String pubsub, BrokerMessage message, EventEnvelope event, 
 
     /** The event as JSON: the message unchanged, if it is that. */
     byte[] toJson() {
-        return isRaw || EventEnvelope.isBinary(message) ? event.toJson() : message.data();
+        return event.isMessage() ? message.data() : event.toJson();
     }
 
-    /** The headers of a call that delivers it: the trace, and the metadata of the message. */
+    /** The headers of a call that delivers it: the trace, and the metadata of the message except for reserved names. */
     MessageHeaders headers(MessageHeaders trace) {
         MessageHeaders.Builder headers = trace.toBuilder();
         message.metadata().forEach((name, value) -> {
-            if (!name.equalsIgnoreCase("content-length")) {
+            if (!EventHeaders.isReserved(name)) {
                 headers.set(name, value);
             }
         });

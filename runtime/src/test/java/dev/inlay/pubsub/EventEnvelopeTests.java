@@ -41,6 +41,28 @@ class EventEnvelopeTests {
     }
 
     @Test
+    void data_that_are_not_the_json_that_they_claim_to_be_are_labelled_as_text() {
+        assertThat(json("1 2", "application/json", Map.of()))
+                .contains("\"datacontenttype\":\"text/plain\"", "\"data\":\"1 2\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/w==", "no base64"})
+    void data_that_are_not_text_are_not_read_as_text(String base64) {
+        EventEnvelope event = received("{\"data_base64\":\"" + base64 + "\"}");
+
+        assertThatExceptionOfType(CodecException.class)
+                .isThrownBy(() -> event.toEvent(String.class, JsonCodec.standard()));
+    }
+
+    @Test
+    void rules_see_plain_json_as_the_event_and_as_its_data() {
+        assertThat(received("{\"rush\":true}").toRoutedJson())
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"data\":{\"rush\":true}", ",\"rush\":true");
+    }
+
+    @Test
     void metadata_override_attributes() {
         assertThat(json("1", "application/json", Map.of("cloudevent.type", "placed", "cloudevent.id", "7")))
                 .contains("\"type\":\"placed\"", "\"id\":\"7\"");
@@ -62,8 +84,7 @@ class EventEnvelopeTests {
 
     @Test
     void an_event_expires() {
-        BrokerMessage message = new BrokerMessage("orders", "{}".getBytes(StandardCharsets.UTF_8), Map.of());
-        EventEnvelope event = EventEnvelope.received(message, "pubsub", false);
+        EventEnvelope event = received("{\"specversion\":\"1.0\"}");
         assertThat(event.isExpired(NOW)).isFalse();
         event.expireAt(NOW.plusSeconds(10));
         assertThat(event.isExpired(NOW.plusSeconds(9))).isFalse();
@@ -115,6 +136,10 @@ class EventEnvelopeTests {
                 "\"datacontenttype\":\"text/plain\",\"data\":\"hello\"             | hello",
                 "\"datacontenttype\":\"application/json\",\"data\":\"hello\"       | hello",
                 "\"datacontenttype\":\"application/json\",\"data\":{\"number\":7}   | {\"number\":7}",
+                "\"datacontenttype\":\"application/problem+json\",\"data\":\"[1]\" | [1]",
+                "\"datacontenttype\":\"application/x-protobuf\",\"data\":\"hello\" | hello",
+                "\"datacontenttype\":\"text/plain;charset=latin1\",\"data\":\"é\" | é",
+                "\"datacontenttype\":\"text/plain;charset=latin1\",\"data_base64\":\"6Q==\" | é",
                 "\"datacontenttype\":\"application/octet-stream\",\"data_base64\":\"aGVsbG8=\" | hello"
             })
     void data_of_every_type_can_be_read_as_text(String fields, String text) {

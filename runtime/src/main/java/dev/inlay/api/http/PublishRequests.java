@@ -3,15 +3,17 @@ package dev.inlay.api.http;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonText;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.PubsubErrors;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -85,16 +87,20 @@ final class PublishRequests {
         return JsonText.compact(body, start, (int) json.currentLocation().getByteOffset());
     }
 
-    /** The data of an event: for JSON the value as it is, otherwise the text of the string. */
+    /** The data of an event: for JSON the value as it is, otherwise the text of the string, which is base64 for binary data. */
     private static byte[] eventData(byte[] value, String contentType) throws IOException {
-        if (value.length == 0
-                || value[0] != '"'
-                || contentType.toLowerCase(Locale.ROOT).contains("json")) {
+        ContentType type = ContentType.of(contentType);
+        boolean isText = value.length > 0 && value[0] == '"' && !type.isJson();
+        if (!isText && type.charset().isEmpty()) {
             return value;
         }
-        try (JsonParser json = Json.parser(value)) {
-            json.nextToken();
-            return json.getText().getBytes(StandardCharsets.UTF_8);
+        try {
+            String text = isText ? JsonText.text(value) : ContentType.TEXT.decode(value);
+            return isText && type.isBinary() ? Base64.getDecoder().decode(text) : type.encode(text);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("an event of type " + type.mediaType() + " is not base64: " + e.getMessage(), e);
+        } catch (CodecException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.inlay.spring.topic;
 
 import dev.inlay.app.AppChannel;
+import dev.inlay.codec.CodecException;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -12,11 +14,16 @@ import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -25,12 +32,14 @@ import reactor.core.publisher.Mono;
 /**
  * A method of a controller that gets events. It is called by its path, so filters and error handlers apply.
  *
- * @param takesEnvelope whether it takes a CloudEvent, of whatever library, and not only the data
+ * @param body null if it takes the CloudEvent of another library, which gets the event as any application does
  */
-record EventEndpoint(String path, boolean takesEnvelope) {
+record EventEndpoint(String path, @Nullable EndpointBody body) {
 
     /** By name, because applications without a web server do not have the class. */
     private static final String MAPPING = "org.springframework.web.bind.annotation.RequestMapping";
+
+    private static final String BODY = "org.springframework.web.bind.annotation.RequestBody";
 
     /** The path does not exist, or the data cannot be read. */
     private static final Set<Integer> FINAL_STATUSES = Set.of(400, 404, 415);
@@ -65,9 +74,29 @@ record EventEndpoint(String path, boolean takesEnvelope) {
                     Topic.class,
                     "cannot be called at '" + path + "' (expected: @PostMapping and a path without variables)");
         }
-        boolean takesEnvelope = Arrays.stream(method.method().getParameterTypes())
-                .anyMatch(type -> type.getSimpleName().equals("CloudEvent"));
-        return new EventEndpoint(path, takesEnvelope);
+        return new EventEndpoint(path, body(method.method(), mapping));
+    }
+
+    private static @Nullable EndpointBody body(Method method, MergedAnnotation<?> mapping) {
+        boolean takesObject = false;
+        for (MethodParameter parameter : new AnnotatedMethod(method).getMethodParameters()) {
+            ResolvableType type = ResolvableType.forMethodParameter(parameter);
+            if (type.toClass() == CloudEvent.class) {
+                return new EnvelopeBody(type.getGeneric().toClass());
+            } else if (type.toClass().getSimpleName().equals("CloudEvent")) {
+                return null;
+            } else if (MergedAnnotations.from(parameter.getParameterAnnotations())
+                    .isPresent(BODY)) {
+                Class<?> value =
+                        (Publisher.class.isAssignableFrom(type.toClass()) ? type.getGeneric() : type).toClass();
+                takesObject = value != byte[].class && value != String.class;
+            }
+        }
+        String[] consumes = mapping.getStringArray("consumes");
+        MergedAnnotation<?> ofClass = mapping(method.getDeclaringClass());
+        return new DataBody(
+                List.of(consumes.length == 0 && ofClass.isPresent() ? ofClass.getStringArray("consumes") : consumes),
+                takesObject);
     }
 
     private static MergedAnnotation<?> mapping(AnnotatedElement element) {
@@ -79,43 +108,33 @@ record EventEndpoint(String path, boolean takesEnvelope) {
         return paths.length == 0 || paths[0].isEmpty() ? "" : "/" + paths[0];
     }
 
-    /** Calls the method with the data as body. The attributes of the event are headers, as {@code ce-id}. */
-    EventHandler dataOnly(AppChannel application, String appId) {
+    /** Calls the method by its path; null if the runtime is to do that with the whole event. */
+    @Nullable
+    EventHandler handler(AppChannel application, String appId) {
+        EndpointBody writer = body;
+        if (writer == null) {
+            return null;
+        }
         return new EventHandler() {
             @Override
             public Type dataType() {
-                return byte[].class;
+                return writer.dataType();
             }
 
             @Override
             public Mono<Void> handle(List<Received> events) {
-                return send(events.get(0), application, appId);
+                MessageHeaders.Builder headers = events.get(0).headers().toBuilder();
+                byte[] bytes;
+                try {
+                    bytes = writer.write(events.get(0).event(), headers);
+                } catch (CodecException unreadable) {
+                    return Mono.error(new DropEventException(ErrorMessages.of(unreadable), unreadable));
+                }
+                return application
+                        .invoke(new InvokeRequest(appId, "POST", path, "", headers.build(), MessageBody.of(bytes)))
+                        .flatMap(EventEndpoint.this::check);
             }
         };
-    }
-
-    private Mono<Void> send(EventHandler.Received received, AppChannel application, String appId) {
-        CloudEvent<?> event = received.event();
-        MessageHeaders.Builder headers = received.headers().toBuilder()
-                .set(
-                        "content-type",
-                        String.valueOf(event.extensions().getOrDefault("datacontenttype", "application/json")))
-                .set("ce-specversion", "1.0")
-                .set("ce-id", event.id())
-                .set("ce-source", event.source())
-                .set("ce-type", event.type());
-        if (event.time() != null) {
-            headers.set("ce-time", event.time().toString());
-        }
-        if (event.subject() != null) {
-            headers.set("ce-subject", event.subject());
-        }
-        event.extensions().forEach((name, value) -> headers.set("ce-" + name, value.toString()));
-        byte[] data = (byte[]) event.data();
-        MessageBody body = data == null ? MessageBody.empty() : MessageBody.of(data);
-        return application
-                .invoke(new InvokeRequest(appId, "POST", path, "", headers.build(), body))
-                .flatMap(this::check);
     }
 
     private Mono<Void> check(InvokeResponse response) {

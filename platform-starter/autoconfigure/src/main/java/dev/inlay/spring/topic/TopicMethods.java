@@ -183,8 +183,8 @@ public final class TopicMethods implements MethodKind<Topic> {
             return new TopicMethod(subscriber.method(), subscriber.topic());
         }
         AppChannel channel = application.getIfUnique();
-        return channel == null || subscriber.endpoint().takesEnvelope()
+        return channel == null
                 ? null
-                : subscriber.endpoint().dataOnly(channel, runtime.app().appId());
+                : subscriber.endpoint().handler(channel, runtime.app().appId());
     }
 }

@@ -1,10 +1,13 @@
 package dev.inlay.spring.topic;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.PublishClient;
+import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import java.nio.file.Path;
@@ -67,6 +70,12 @@ class TopicEndpointTests {
             return Map.of("status", tea.name());
         }
 
+        @PostMapping("/raw")
+        @Topic(name = "raw", metadata = "rawPayload=true")
+        void raw(@RequestBody Tea tea, @RequestHeader("country") String country) {
+            CALLS.add(tea + " " + country);
+        }
+
         @PostMapping("/listed")
         void listed(@RequestBody Map<String, Object> event) {
             CALLS.add("listed " + event.get("data"));
@@ -104,6 +113,14 @@ class TopicEndpointTests {
             assertThat(nextCall()).isEqualTo("Tea[name=green, amount=2] com.dapr.event.sent");
             publish.publish("pubsub", "delivered", tea);
             assertThat(nextCall()).isEqualTo("Tea[name=green, amount=2] shop delivered");
+            publish.publish(
+                    "pubsub",
+                    "raw",
+                    tea,
+                    PublishOptions.DEFAULT.withoutCloudEvent().withMetadata("country", "日本"));
+            // A servlet container reads the bytes of a header as ISO-8859-1.
+            String country = type == WebApplicationType.SERVLET ? new String("日本".getBytes(UTF_8), ISO_8859_1) : "日本";
+            assertThat(nextCall()).isEqualTo("Tea[name=green, amount=2] " + country);
             publish.publish("pubsub", "listed", 1);
             assertThat(nextCall()).isEqualTo("listed 1");
             publish.publish("pubsub", "plain", tea);

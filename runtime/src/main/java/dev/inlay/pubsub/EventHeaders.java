@@ -1,0 +1,45 @@
+package dev.inlay.pubsub;
+
+import dev.inlay.message.HopByHopHeaders;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Selects the metadata of a message that become headers. Anyone who may publish chooses their names. */
+final class EventHeaders {
+
+    /**
+     * Applications trust these to come from the runtime or a proxy. {@code :name} and {@code grpc-name} would be renamed to
+     * {@code dapr-…} on the way.
+     */
+    private static final List<String> RESERVED_PREFIXES = List.of("dapr-", ":", "grpc-", "x-forwarded-");
+
+    /** These would change how a server reads or routes the request. */
+    private static final Set<String> RESERVED_NAMES = Set.of(
+            "content-length",
+            "content-encoding",
+            "destination-app-id",
+            "expect",
+            "forwarded",
+            "host",
+            "x-http-method",
+            "x-http-method-override",
+            "x-method-override",
+            "x-real-ip");
+
+    private static final HopByHopHeaders HOP_BY_HOP = HopByHopHeaders.of(List.of());
+
+    private EventHeaders() {}
+
+    /** Whether no subscriber gets a header of this name. */
+    static boolean isReserved(String name) {
+        // CGI and WSGI servers do not tell the two characters apart.
+        String lower = name.toLowerCase(Locale.ROOT).replace('_', '-');
+        for (String prefix : RESERVED_PREFIXES) {
+            if (lower.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return RESERVED_NAMES.contains(lower) || HOP_BY_HOP.contains(lower);
+    }
+}

@@ -167,6 +167,14 @@ public final class DeliveryEngine<E> {
         });
     }
 
+    /** Subscribes to {@code fetch} again and again, each time {@link #whenRoom} allows it, until the engine is ending. */
+    public Mono<Void> whileRoom(Mono<?> fetch) {
+        return whenRoom()
+                .then(Mono.defer(() -> isEnding() ? Mono.<Void>empty() : fetch.then()))
+                .repeat(() -> !isEnding())
+                .then();
+    }
+
     /** Completes when no handler is running, as after {@link #pause}. */
     public Mono<Void> whenIdle() {
         return Mono.create(waiter -> {
@@ -215,7 +223,13 @@ public final class DeliveryEngine<E> {
     }
 
     private boolean hasRoomOrEnds() {
-        return window.wantsMore() || isStopping || isDraining || phase == Phase.ENDED;
+        return window.wantsMore() || isEnding();
+    }
+
+    private boolean isEnding() {
+        synchronized (window) {
+            return isStopping || isDraining || phase == Phase.ENDED;
+        }
     }
 
     private void change(Runnable change) {

@@ -16,12 +16,19 @@ import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.FailoverCheck;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -30,7 +37,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
 
 /**
@@ -63,6 +72,21 @@ public abstract class MessageBrokerKit implements ComponentRules {
     /** A failover of the broker's backing service. Null if it has no replicas. */
     protected @Nullable Failover plannedFailover() throws Exception {
         return null;
+    }
+
+    /** Whether a message that fails holds up only those with its key, however many wait or fail. */
+    protected boolean isolatesFailures() {
+        return false;
+    }
+
+    /** Whether the handler gets as many messages at a time as {@link SubscribeRequest#batchSize()} says. */
+    protected boolean fillsBatches() {
+        return false;
+    }
+
+    /** Whether the broker follows the {@code deliveryConcurrency} of a subscription. */
+    protected boolean limitsConcurrency() {
+        return false;
     }
 
     @BeforeEach
@@ -164,6 +188,125 @@ public abstract class MessageBrokerKit implements ComponentRules {
 
         eventually(() -> assertThat(received).hasSizeGreaterThanOrEqualTo(10));
         assertThat(received.stream().distinct()).containsExactly("0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
+    }
+
+    @Test
+    void the_messages_of_many_keys_stay_in_order() {
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        subscribe(topic, message -> Mono.fromRunnable(() -> received.add(text(message))));
+
+        for (int round = 0; round < 4; round++) {
+            int number = round;
+            publishAll(25, key -> keyed(key + "/" + number, "key-" + key));
+        }
+
+        eventually(() -> assertThat(Set.copyOf(received)).hasSize(100));
+        for (int key = 0; key < 25; key++) {
+            String prefix = key + "/";
+            assertThat(received.stream().filter(text -> text.startsWith(prefix)).distinct())
+                    .isSorted();
+        }
+    }
+
+    @Test
+    void a_failing_key_with_a_long_backlog_holds_up_no_other_and_goes_on_in_order() {
+        assumeTrue(isolatesFailures(), "a failing message may hold up other keys");
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        subscribe(quickRetries(), failing(text -> text.equals("poison") && isBroken.get(), received));
+        await(broker().publish(keyed("poison", "ann")));
+        // Those of a round are published at the same time, so they have no order among themselves.
+        for (int round = 0; round < 5; round++) {
+            String prefix = round + "/";
+            publishAll(100, number -> keyed(prefix + number, "ann"));
+        }
+
+        await(broker().publish(keyed("other key", "bob")));
+        publish(topic, "no key");
+
+        eventually(() -> assertThat(received).containsExactlyInAnyOrder("other key", "no key"));
+        received.clear();
+        isBroken.set(false);
+        eventually(() -> assertThat(Set.copyOf(received)).hasSize(501));
+        assertThat(received).first().isEqualTo("poison");
+        assertThat(received.stream().distinct().skip(1).map(text -> text.charAt(0)))
+                .isSorted();
+    }
+
+    @Test
+    void many_failing_messages_and_keys_hold_up_no_other_and_are_not_lost() {
+        assumeTrue(isolatesFailures(), "a failing message may hold up other keys");
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        subscribe(quickRetries(), failing(text -> text.startsWith("bad") && isBroken.get(), received));
+        publishAll(250, number -> keyed("bad without key " + number, ""));
+        publishAll(250, number -> keyed("bad " + number, "key-" + number));
+        publishAll(250, number -> keyed("behind " + number, "key-" + number));
+
+        await(broker().publish(keyed("other key", "bob")));
+        publish(topic, "no key");
+
+        eventually(() -> assertThat(received).containsExactlyInAnyOrder("other key", "no key"));
+        isBroken.set(false);
+        eventually(() -> assertThat(Set.copyOf(received)).hasSize(752));
+        List<String> order = List.copyOf(received);
+        for (int number = 0; number < 250; number++) {
+            assertThat(order.indexOf("bad " + number)).isLessThan(order.indexOf("behind " + number));
+        }
+    }
+
+    @Test
+    void a_bulk_subscription_gets_a_full_batch_at_once() {
+        assumeTrue(fillsBatches(), "the broker hands over fewer messages at a time");
+        AtomicInteger running = new AtomicInteger();
+        subscribe(new SubscribeRequest(topic, "bulk", Map.of(), 150, Mono.never()), message -> Mono.<Void>never()
+                .doFirst(running::incrementAndGet));
+
+        publishAll(150, number -> keyed("message " + number, ""));
+
+        eventually(() -> assertThat(running).hasValue(150));
+    }
+
+    @Test
+    void a_backlog_of_one_key_is_handed_over_in_full_batches() {
+        assumeTrue(fillsBatches() && keepsMessages(), "the broker hands over fewer messages at a time, or keeps none");
+        await(broker().createGroup(topic, "bulk"));
+        publishAll(300, number -> keyed("message " + number, "ann"));
+        List<MonoSink<Void>> batch = new ArrayList<>();
+        AtomicInteger batches = new AtomicInteger();
+        MessageBroker.MessageHandler handler = message -> Mono.create(result -> {
+            List<MonoSink<Void>> full = List.of();
+            synchronized (batch) {
+                batch.add(result);
+                if (batch.size() == 100) {
+                    full = List.copyOf(batch);
+                    batch.clear();
+                    batches.incrementAndGet();
+                }
+            }
+            full.forEach(MonoSink::success);
+        });
+
+        subscriptions.add(broker().subscribe(new SubscribeRequest(topic, "bulk", Map.of(), 100, Mono.never()), handler)
+                .subscribe(done -> {}, error -> {}));
+
+        eventually(() -> assertThat(batches).hasValueGreaterThanOrEqualTo(3));
+    }
+
+    @Test
+    void a_subscription_sets_its_concurrency() {
+        assumeTrue(limitsConcurrency(), "the broker has its own concurrency");
+        Queue<MonoSink<Void>> running = new ConcurrentLinkedQueue<>();
+        subscribe(
+                new SubscribeRequest(topic, "three", Map.of("deliveryConcurrency", "3"), 1, Mono.never()),
+                message -> Mono.create(running::add));
+
+        publishAll(6, number -> keyed("message " + number, ""));
+
+        for (int finished = 0; finished < 4; finished++) {
+            eventually(() -> assertThat(running).hasSize(3));
+            running.remove().success();
+        }
     }
 
     @Test
@@ -361,11 +504,38 @@ public abstract class MessageBrokerKit implements ComponentRules {
         await(broker().publish(new BrokerMessage(to, text.getBytes(StandardCharsets.UTF_8), metadata)));
     }
 
+    private SubscribeRequest quickRetries() {
+        Map<String, String> metadata = Map.of("redeliveryInitialInterval", "200ms", "redeliveryMaxInterval", "200ms");
+        return new SubscribeRequest(topic, "retries", metadata, 1, Mono.never());
+    }
+
+    private static MessageBroker.MessageHandler failing(Predicate<String> fails, Queue<String> received) {
+        return message -> fails.test(text(message))
+                ? Mono.error(new IllegalStateException("not now"))
+                : Mono.fromRunnable(() -> received.add(text(message)));
+    }
+
+    private BrokerMessage keyed(String text, String key) {
+        return new BrokerMessage(
+                topic,
+                text.getBytes(StandardCharsets.UTF_8),
+                key.isEmpty() ? Map.of() : Map.of(BrokerMessage.KEY, key));
+    }
+
+    private void publishAll(int count, IntFunction<BrokerMessage> messages) {
+        await(Flux.range(0, count)
+                .flatMap(number -> broker().publish(messages.apply(number)), 64)
+                .then());
+    }
+
     private static String text(BrokerMessage message) {
         return new String(message.data(), StandardCharsets.UTF_8);
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await().atMost(Calls.TIMEOUT).untilAsserted(assertion);
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(20))
+                .atMost(Calls.TIMEOUT)
+                .untilAsserted(assertion);
     }
 }

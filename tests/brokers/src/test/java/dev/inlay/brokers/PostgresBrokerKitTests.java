@@ -30,4 +30,19 @@ class PostgresBrokerKitTests extends MessageBrokerKit {
                 .with("connectionString", url)
                 .create(MessageBroker.class);
     }
+
+    @Override
+    protected boolean isolatesFailures() {
+        return true;
+    }
+
+    @Override
+    protected boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    protected boolean limitsConcurrency() {
+        return true;
+    }
 }

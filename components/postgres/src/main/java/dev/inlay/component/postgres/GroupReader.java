@@ -2,14 +2,21 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.delivery.AfterFailure;
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.delivery.DeliveryEngine;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.delivery.EventSource;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,15 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Signal;
 
 /**
- * A member of a consumer group. It takes messages in batches, as many as its handlers are ready for, and sleeps when there are none
+ * A member of a consumer group. It takes runs for the engine, as many as the handlers are ready for, and sleeps when there are none
  * until {@link #fetch()} is called. It never repeats a failed statement: it ends with the failure, after the handlers.
  */
-final class GroupReader {
+final class GroupReader implements EventSource<GroupReader.Item> {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupReader.class);
 
@@ -38,20 +43,24 @@ final class GroupReader {
     private static final Duration FAST = Duration.ofMillis(200);
     private static final Duration SLOW = Duration.ofSeconds(1);
 
+    /** Retries are due in steps of this, so that many failing messages need few timers. */
+    private static final long RETRY_STEP_NANOS = 20_000_000;
+
     private final MessageTable table;
     private final Batcher<Settlement> settlements;
     private final Timing timing;
     private final int group;
     private final String topic;
-    private final int batchSize;
+    private final DeliverySettings delivery;
     private final MessageHandler handler;
+    private final DeliveryEngine<Item> engine;
 
-    /** What was taken and is not settled, by the number of the first message. */
-    private final Map<Long, Run> held = new ConcurrentHashMap<>();
+    /** What was taken and is not settled. */
+    private final Set<Progress> held = ConcurrentHashMap.newKeySet();
 
+    private final Set<Long> retrySteps = ConcurrentHashMap.newKeySet();
     private final AtomicInteger calls = new AtomicInteger();
-    private volatile @Nullable FluxSink<Run> sink;
-    private volatile @Nullable Throwable failure;
+    private volatile boolean isOpen;
     private volatile boolean isStopping;
 
     /** Whether messages can be waiting that were not taken because there were enough. */
@@ -69,6 +78,52 @@ final class GroupReader {
      */
     record Timing(int concurrency, Duration lease, Duration maxRetry, TimeSource time) {}
 
+    /** A message of a run. */
+    record Item(Progress progress, int index) {
+
+        Run.Entry entry() {
+            return progress.run.entries().get(index);
+        }
+    }
+
+    /** Which messages of a run are done. */
+    static final class Progress {
+
+        private final Run run;
+
+        /** Keeps the messages of the run in order; null for a single one. */
+        private final @Nullable String key;
+
+        private final BitSet done = new BitSet();
+        private volatile long start;
+        private volatile @Nullable Throwable failure;
+
+        Progress(Run run) {
+            this.run = run;
+            this.key = run.entries().size() == 1 ? null : run.id() + "/" + run.attempt();
+        }
+
+        /** Returns whether all are done. */
+        synchronized boolean complete(int index) {
+            done.set(index);
+            return firstOpen() == run.entries().size();
+        }
+
+        synchronized int firstOpen() {
+            return done.nextClearBit(0);
+        }
+    }
+
+    /** Ends a run that is slow, so that what is done is deleted, and other members can go on with the rest. */
+    private static final class RunTooLongException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        RunTooLongException() {
+            super(null, null, false, false);
+        }
+    }
+
     GroupReader(
             MessageTable table,
             Batcher<Settlement> settlements,
@@ -81,10 +136,14 @@ final class GroupReader {
         this.timing = timing;
         this.group = group;
         this.topic = request.topic();
-        this.batchSize = request.batchSize();
+        // The number of runs limits the number of messages.
+        this.delivery = DeliverySettings.of(timing.concurrency(), request.batchSize(), Integer.MAX_VALUE)
+                .withBackoff(new Backoff(FIRST_RETRY, timing.maxRetry(), 2))
+                .overriddenBy(request.metadata());
         this.limit = startLimit();
         this.lastTake = timing.time().nanoTime();
         this.handler = handler;
+        this.engine = new DeliveryEngine<>(delivery, this, this::handle, timing.time());
     }
 
     int group() {
@@ -94,146 +153,183 @@ final class GroupReader {
     /** Gives messages to the handler until {@code stop} completes and the handlers have finished. To be called once. */
     Mono<Void> read(Mono<Void> stop) {
         return Mono.defer(() -> {
+            isOpen = true;
             Disposable stopping = stop.subscribe(done -> {}, error -> {}, () -> {
                 isStopping = true;
+                engine.pause();
                 fetch();
             });
-            return Flux.<Run>create(this::open)
-                    .publishOn(timing.time().scheduler())
-                    .flatMap(this::handle, parallelRuns(), 1)
-                    // Without limit: no handler waits for the database.
-                    .flatMap(this::settle, Integer.MAX_VALUE)
-                    .then(Mono.defer(this::end))
-                    .doFinally(end -> {
-                        stopping.dispose();
-                        release().subscribe();
-                    });
+            fetch();
+            return engine.run().then(release()).then(settlements.flush()).doFinally(end -> {
+                isOpen = false;
+                stopping.dispose();
+                release().subscribe();
+            });
         });
-    }
-
-    private Mono<Void> end() {
-        Throwable error = failure;
-        return error == null ? Mono.empty() : Mono.error(error);
-    }
-
-    private void open(FluxSink<Run> opened) {
-        sink = opened;
-        fetch();
     }
 
     /** Looks for messages, if the handlers will soon need some. */
     void fetch() {
-        FluxSink<Run> current = sink;
-        if (current != null && calls.getAndIncrement() == 0) {
-            takeNext(current);
+        if (isOpen && calls.getAndIncrement() == 0) {
+            takeNext();
         }
     }
 
-    private void takeNext(FluxSink<Run> current) {
+    private void takeNext() {
         int answered = calls.get();
         if (isStopping) {
-            current.complete();
+            engine.stop();
             return;
         }
         isMore = true;
         int wanted = limit - held.size();
-        Mono<Collection<Run>> taking = wanted < limit / 2 ? Mono.empty() : take(wanted);
-        taking.subscribe(
-                runs -> {
-                    isMore = runs.size() >= wanted;
-                    runs.forEach(run -> held.put(run.id(), run));
-                    runs.forEach(current::next);
-                },
-                error -> {
-                    failure = error;
-                    isStopping = true;
-                    current.complete();
-                },
-                () -> {
-                    if (current.isCancelled()) {
-                        release().subscribe();
-                    } else if (calls.addAndGet(-answered) > 0) {
-                        takeNext(current);
-                    }
-                });
+        long bytes = engine.freeBytes();
+        Mono<Collection<Run>> taking = wanted < limit / 2 || bytes == 0 ? Mono.empty() : take(wanted, bytes);
+        taking.subscribe(runs -> add(runs, wanted, bytes), engine::fail, () -> {
+            if (!isOpen) {
+                release().subscribe();
+            } else if (calls.addAndGet(-answered) > 0) {
+                takeNext();
+            }
+        });
     }
 
-    private Mono<Collection<Run>> take(int wanted) {
+    private Mono<Collection<Run>> take(int wanted, long bytes) {
         Duration pause = timing.time().since(lastTake);
         lastTake = timing.time().nanoTime();
         if (pause.compareTo(FAST) < 0) {
-            limit = Math.min(limit * 2, MAX_RUNS);
+            limit = Math.max(Math.min(limit * 2, MAX_RUNS), startLimit());
         } else if (pause.compareTo(SLOW) > 0) {
             limit = startLimit();
         }
-        return table.take(group, topic, wanted);
-    }
-
-    private int parallelRuns() {
-        return Math.max(timing.concurrency(), batchSize);
+        // Whole batches, since the rest of a run would wait for others that cannot come.
+        int messages = Math.max(2 * wanted / delivery.batchSize(), 1) * delivery.batchSize();
+        return table.take(group, topic, wanted, messages, bytes)
+                .publishOn(timing.time().scheduler());
     }
 
     private int startLimit() {
-        return 2 * parallelRuns();
+        return 2 * Math.min(delivery.parallelism(), Integer.MAX_VALUE / 8);
     }
 
-    /** Handles the messages of a run until one fails, or until it is time to settle the first ones. */
-    private Mono<Settlement> handle(Run run) {
-        long start = timing.time().nanoTime();
-        return Flux.fromIterable(run.entries())
-                .takeWhile(entry -> !isStopping && timing.time().since(start).compareTo(SLOW) < 0)
-                .flatMapSequential(entry -> handle(entry).materialize(), batchSize, 1)
-                .takeUntil(Signal::isOnError)
-                .collectList()
-                .map(ends -> settlement(run, ends));
-    }
-
-    private Mono<Void> handle(Run.Entry entry) {
-        return entry.isExpired() ? Mono.empty() : Mono.defer(() -> handler.handle(entry.message()));
-    }
-
-    private Settlement settlement(Run run, List<Signal<Void>> ends) {
-        Throwable error = ends.isEmpty() ? null : ends.get(ends.size() - 1).getThrowable();
-        if (error == null) {
-            return new Settlement(run, ends.size(), ends.isEmpty() ? Duration.ZERO : null);
-        }
-        int done = ends.size() - 1;
-        Duration doubled = FIRST_RETRY.multipliedBy(1L << Math.min(Math.max(run.attempt(done) - 1, 0), 20));
-        Duration pause = doubled.compareTo(timing.maxRetry()) < 0 ? doubled : timing.maxRetry();
-        LOG.warn(
-                "A message of topic {} is delivered again in {}, because its handler failed: {}",
-                topic,
-                Durations.format(pause),
-                ErrorMessages.of(error));
-        return new Settlement(run, done, pause);
-    }
-
-    private Mono<Void> settle(Settlement settlement) {
-        Run run = settlement.run();
-        held.remove(run.id());
-        Duration pause = settlement.nextAfter();
-        return settlements.add(settlement).onErrorComplete().then(Mono.fromRunnable(() -> {
-            if (pause == null && (isMore || run.hasKey())) {
-                fetch();
-            } else if (pause != null) {
-                timing.time().scheduler().schedule(this::fetch, pause.toMillis() + 1, TimeUnit.MILLISECONDS);
+    private void add(Collection<Run> runs, int wanted, long bytes) {
+        List<Item> items = new ArrayList<>();
+        long size = 0;
+        for (Run run : runs) {
+            Progress progress = new Progress(run);
+            held.add(progress);
+            for (int index = 0; index < run.entries().size(); index++) {
+                items.add(new Item(progress, index));
+                size += run.entries().get(index).size();
             }
-        }));
+        }
+        // Retries get half of a take, and the table counts more bytes, as JSON.
+        isMore = runs.size() >= (wanted + 1) / 2 || size >= bytes / 8;
+        engine.addAll(items);
+    }
+
+    private Mono<Void> handle(Item item) {
+        Progress progress = item.progress();
+        if (item.index() == 0) {
+            progress.start = timing.time().nanoTime();
+        } else if (item.index() % delivery.batchSize() == 0
+                && timing.time().since(progress.start).compareTo(SLOW) >= 0) {
+            return Mono.error(new RunTooLongException());
+        }
+        return item.entry().isExpired()
+                ? Mono.empty()
+                : handler.handle(item.entry().message());
+    }
+
+    @Override
+    public @Nullable String key(Item item) {
+        return item.progress().key;
+    }
+
+    @Override
+    public long size(Item item) {
+        return item.entry().size();
+    }
+
+    @Override
+    public int failures(Item item) {
+        return Math.max(item.progress().run.attempt(item.index()) - 1, 0);
+    }
+
+    @Override
+    public void acknowledge(Item item) {
+        if (item.progress().complete(item.index())) {
+            settle(item.progress(), null).subscribe();
+        }
+    }
+
+    @Override
+    public AfterFailure failed(Item item, Throwable error) {
+        if (!(error instanceof RunTooLongException)) {
+            item.progress().failure = error;
+        }
+        return AfterFailure.POSTPONE;
+    }
+
+    /** No other run of the key can be taken before this one is settled, so the engine need not wait for that. */
+    @Override
+    public Mono<Void> postpone(List<Item> items, int failures, Duration pause) {
+        Progress progress = items.get(0).progress();
+        Throwable error = progress.failure;
+        if (error != null) {
+            LOG.warn(
+                    "A message of topic {} is delivered again in {}, because its handler failed: {}",
+                    topic,
+                    Durations.format(pause),
+                    ErrorMessages.of(error));
+        }
+        settle(progress, error == null ? Duration.ZERO : pause).subscribe();
+        return Mono.empty();
+    }
+
+    /** Never fails: the messages are then redelivered after their lease. */
+    private Mono<Void> settle(Progress progress, @Nullable Duration pause) {
+        if (!held.remove(progress)) {
+            return Mono.empty();
+        }
+        int done = progress.firstOpen();
+        Duration rest = done == progress.run.entries().size() ? null : pause;
+        return settlements
+                .add(new Settlement(progress.run, done, rest))
+                .onErrorComplete()
+                .then(Mono.fromRunnable(() -> {
+                    if (rest != null && !rest.isZero() && isOpen) {
+                        fetchAfter(rest);
+                    }
+                    if (isMore || progress.run.hasKey()) {
+                        fetch();
+                    }
+                }));
+    }
+
+    private void fetchAfter(Duration pause) {
+        long now = timing.time().nanoTime();
+        long step = Math.floorDiv(now + pause.toNanos(), RETRY_STEP_NANOS) + 1;
+        if (retrySteps.add(step)) {
+            Runnable retry = () -> {
+                retrySteps.remove(step);
+                fetch();
+            };
+            timing.time().scheduler().schedule(retry, step * RETRY_STEP_NANOS - now, TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Keeps other members from taking the messages that wait or are being handled. */
     void renew() {
-        held.values().forEach(run -> settlements
-                .add(Settlement.postpone(run, timing.lease()))
+        held.forEach(progress -> settlements
+                .add(Settlement.postpone(progress.run, timing.lease()))
                 .subscribe(done -> {}, error -> {}));
     }
 
     /** Lets other members have the messages that are not done. */
     private Mono<Void> release() {
-        return Flux.fromIterable(held.keySet())
-                .mapNotNull(held::remove)
-                .flatMap(run -> settlements.add(Settlement.postpone(run, Duration.ZERO)), Integer.MAX_VALUE)
-                .onErrorComplete()
+        return Flux.fromIterable(held)
+                .flatMap(progress -> settle(progress, Duration.ZERO), Integer.MAX_VALUE)
                 .then();
     }
 }

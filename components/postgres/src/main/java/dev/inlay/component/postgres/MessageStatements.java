@@ -54,11 +54,14 @@ record MessageStatements(
      * random lane ($4), so that none has to wait for the others. What another member is taking at this moment is skipped.
      *
      * <p>The messages that follow in a lane come along without being marked: no other member takes them while the first one is there.
+     *
+     * <p>$2 limits the messages that are marked, of which those that are due again get half, so that many failing ones leave room for
+     * new ones. $5 limits all messages, and the one that reaches $6 bytes is the last.
      */
     private static final String TAKE = """
             with recursive due as (
-              select id from :messages where group_id = $1 and due_at <= now()
-              order by due_at limit $2 for update skip locked),
+              select id, :size from :messages where group_id = $1 and due_at <= now()
+              order by due_at limit ($2::integer + 1) / 2 for update skip locked),
             walk (lane, id, is_second_half) as (
               select $4::integer, null::bigint, false
               union all
@@ -72,24 +75,32 @@ record MessageStatements(
                 limit 1) next
               where not next.is_second_half or next.lane <= $4),
             firsts as (
-              select m.id from walk cross join lateral (
-                select id from :messages where group_id = $1 and id = walk.id and due_at is null for update skip locked) m
+              select m.* from walk cross join lateral (
+                select id, :size from :messages
+                where group_id = $1 and id = walk.id and due_at is null for update skip locked) m
               where not exists (
                 select 1 from :messages busy where busy.group_id = $1 and busy.lane = walk.lane and busy.due_at is not null)
               limit $2),
             independent as (
-              select id from :messages where group_id = $1 and due_at is null and lane is null
+              select id, :size from :messages where group_id = $1 and due_at is null and lane is null
               order by id limit $2 for update skip locked),
             taken as (
               update :messages set due_at = now() + $3 * interval '1 second', attempts = attempts + 1
               where group_id = $1 and id = any(array(
-                select id from due union all select id from firsts union all select id from independent limit $2))
-              returning *),
-            followers as (
+                select id from (
+                  select id, sum(size) over (rows unbounded preceding) - size as earlier from (
+                    select * from due union all select * from firsts union all select * from independent limit $2) c) s
+                where earlier < $6::bigint))
+              returning *, :size),
+            behind as (
               select taken.id as first, m.* from taken cross join lateral (
-                select * from :messages where group_id = $1 and lane = taken.lane and due_at is null and id > taken.id
-                order by lane, id limit $2) m
-              limit $2)
+                select *, :size from :messages
+                where group_id = $1 and lane = taken.lane and due_at is null and id > taken.id
+                order by lane, id limit $5::integer) m
+              limit greatest($5 - (select count(*) from taken), 0)),
+            followers as (
+              select * from (select *, sum(size) over (rows unbounded preceding) - size as earlier from behind) s
+              where earlier < $6 - (select sum(size) from taken))
             select id as first, id, attempts, coalesce(expires_at <= now(), false), metadata, data from taken
             union all
             select first, id, attempts, coalesce(expires_at <= now(), false), metadata, data from followers""";
@@ -130,6 +141,7 @@ record MessageStatements(
 
     private static String in(Schema schema, String statement) {
         return statement
+                .replace(":size", "octet_length(data) + octet_length(metadata) as size")
                 .replace(":groups", schema.groups())
                 .replace(":messages", schema.messages())
                 .replace(":channel", schema.channel());

@@ -71,14 +71,16 @@ final class MessageTable {
      *
      * @param limit for the runs, and for the messages that follow in them
      */
-    Mono<Collection<Run>> take(int group, String topic, int limit) {
+    Mono<Collection<Run>> take(int group, String topic, int limit, int messages, long bytes) {
         return database.query(
                         sql.take(),
                         statement -> statement
                                 .bind(0, group)
                                 .bind(1, limit)
                                 .bind(2, seconds(lease))
-                                .bind(3, ThreadLocalRandom.current().nextInt()),
+                                .bind(3, ThreadLocalRandom.current().nextInt())
+                                .bind(4, messages)
+                                .bind(5, bytes),
                         row -> new TakenRow(
                                 get(row, 0, Long.class),
                                 get(row, 2, Integer.class),

@@ -2,6 +2,7 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.pubsub.BrokerMessage;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Messages that a member has taken and handles one after the other: a single one without key, or several with the same key. Only the first
@@ -13,7 +14,16 @@ import java.util.List;
 record Run(int group, int attempt, List<Entry> entries) {
 
     /** @param isExpired whether its time to live has passed */
-    record Entry(long id, boolean isExpired, BrokerMessage message) {}
+    record Entry(long id, boolean isExpired, BrokerMessage message) {
+
+        long size() {
+            long size = message.data().length;
+            for (Map.Entry<String, String> field : message.metadata().entrySet()) {
+                size += field.getKey().length() + field.getValue().length();
+            }
+            return size;
+        }
+    }
 
     long id() {
         return entries.get(0).id();

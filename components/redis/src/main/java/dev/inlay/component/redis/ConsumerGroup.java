@@ -149,6 +149,13 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
         return link.call(commands -> commands.xpending(topic, name, Range.create(from, "+"), Limit.from(limit)));
     }
 
+    /** The ids of the first messages that a consumer has. */
+    Mono<List<String>> pendingOf(String consumer, int limit) {
+        return link.call(commands -> commands.xpending(
+                        topic, Consumer.from(name, consumer), Range.create("-", "+"), Limit.from(limit)))
+                .map(pending -> pending.stream().map(PendingMessage::getId).toList());
+    }
+
     Mono<Void> acknowledge(List<String> ids) {
         return link.run(commands -> commands.xack(topic, name, ids.toArray(String[]::new)));
     }

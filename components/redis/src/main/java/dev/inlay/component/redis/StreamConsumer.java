@@ -14,16 +14,19 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
+import reactor.util.retry.Retry;
 
 /**
  * A member of a consumer group with a name of its own, so that it can ask for the messages that Redis has given to it but
  * whose reply was lost.
  *
  * <p>Invariant: {@link #unfinished} has every message that was received and neither acknowledged nor given up. It reports to Redis
- * regularly that it works on them; only messages of others that have fallen silent are taken over.
+ * regularly that it works on them and on those on its shelves; only messages of others that have fallen silent are taken over.
  */
 final class StreamConsumer {
 
@@ -42,6 +45,8 @@ final class StreamConsumer {
     private final TimeSource time;
 
     private final Set<String> unfinished = ConcurrentHashMap.newKeySet();
+    private final Set<String> shelves = ConcurrentHashMap.newKeySet();
+    private final AtomicLong shelfNumbers = new AtomicLong();
 
     /** The read in progress, which never fails. It is not cancelled, because Redis may have given it messages already. */
     private volatile CompletableFuture<?> reading = CompletableFuture.completedFuture(null);
@@ -92,28 +97,29 @@ final class StreamConsumer {
     }
 
     /** Waits for the next messages, in order. Returns none if none came for some time. */
-    Mono<List<StreamMessage<String, byte[]>>> read() {
-        return Mono.defer(() -> isCatchingUp ? catchUp() : receive(">", block)).doOnError(error -> {
-            isCatchingUp = true;
-            interruptedAt = time.nanoTime();
-        });
+    Mono<List<StreamMessage<String, byte[]>>> read(int count) {
+        return Mono.defer(() -> isCatchingUp ? catchUp(count) : receive(">", count, block))
+                .doOnError(error -> {
+                    isCatchingUp = true;
+                    interruptedAt = time.nanoTime();
+                });
     }
 
-    private Mono<List<StreamMessage<String, byte[]>>> catchUp() {
+    private Mono<List<StreamMessage<String, byte[]>>> catchUp(int count) {
         return group.create()
                 .then(Mono.defer(this::keepUnfinished))
                 .then(reader.clientId().doOnNext(id -> readerId = id).onErrorComplete())
-                .then(Mono.defer(this::receivePending));
+                .then(Mono.defer(() -> receivePending(count)));
     }
 
-    private Mono<List<StreamMessage<String, byte[]>>> receivePending() {
+    private Mono<List<StreamMessage<String, byte[]>>> receivePending(int count) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         readingPending = ended;
-        return Mono.defer(() -> receive(lastReceived, Duration.ZERO)).doFinally(signal -> ended.complete(null));
+        return Mono.defer(() -> receive(lastReceived, count, Duration.ZERO)).doFinally(signal -> ended.complete(null));
     }
 
-    private Mono<List<StreamMessage<String, byte[]>>> receive(String after, Duration limit) {
-        XReadArgs arguments = new XReadArgs().count(settings.queueDepth());
+    private Mono<List<StreamMessage<String, byte[]>>> receive(String after, int count, Duration limit) {
+        XReadArgs arguments = new XReadArgs().count(count);
         if (!limit.isZero()) {
             arguments.block(limit);
         }
@@ -164,32 +170,85 @@ final class StreamConsumer {
                         .toList());
     }
 
-    /** Takes over the messages that nobody has worked on since {@code processingTimeout}, in pages. */
-    Flux<List<StreamMessage<String, byte[]>>> takeOver() {
+    /** The ids of the messages that nobody has worked on since {@code processingTimeout}, in pages. */
+    Flux<List<String>> silent() {
         // After a restart of Redis, the others must be able to say first what they work on.
         return time.since(interruptedAt).compareTo(settings.redeliverInterval()) < 0
                 ? Flux.empty()
                 : group.pending()
-                        .concatMap(this::takeOver, 1)
+                        .map(this::silent)
                         .concatWith(group.clean(UNUSED).then(Mono.empty()));
     }
 
-    private Mono<List<StreamMessage<String, byte[]>>> takeOver(List<PendingMessage> pending) {
+    private List<String> silent(List<PendingMessage> pending) {
         long timeout = settings.processingTimeout().toMillis();
-        List<String> silent = pending.stream()
+        return pending.stream()
                 .filter(message -> message.getMsSinceLastDelivery() >= timeout)
+                .filter(message -> !shelves.contains(message.getConsumer()))
                 .map(PendingMessage::getId)
                 .filter(id -> !unfinished.contains(id))
                 .toList();
+    }
+
+    /** Takes over those of these messages that are still silent. */
+    Mono<List<StreamMessage<String, byte[]>>> takeOver(List<String> silent) {
         return group.claim(name, silent, settings.processingTimeout()).flatMap(ids -> {
             List<String> taken = ids.stream().filter(unfinished::add).toList();
-            return Flux.fromIterable(taken)
-                    .flatMapSequential(
-                            id -> group.find(id).defaultIfEmpty(new StreamMessage<>(group.topic(), id, Map.of())))
-                    .collectList()
-                    .flatMap(this::existing)
-                    .doOnError(error -> taken.forEach(unfinished::remove));
+            return load(taken).doOnError(error -> taken.forEach(unfinished::remove));
         });
+    }
+
+    private Mono<List<StreamMessage<String, byte[]>>> load(List<String> ids) {
+        return Flux.fromIterable(ids)
+                .flatMapSequential(
+                        id -> group.find(id).defaultIfEmpty(new StreamMessage<>(group.topic(), id, Map.of())))
+                .collectList()
+                .flatMap(this::existing);
+    }
+
+    /**
+     * The name of another consumer of the group, which never reads: Redis keeps its pending messages in order, at no cost to this
+     * process. After a crash they are taken over like all others.
+     */
+    String newShelf() {
+        String shelf = name + "/" + shelfNumbers.incrementAndGet();
+        shelves.add(shelf);
+        return shelf;
+    }
+
+    /** Moves unfinished messages to a shelf. */
+    Mono<Void> shelve(String shelf, List<String> ids, Retry retry) {
+        return retried(group.claim(shelf, ids, Duration.ZERO), retry)
+                .then(Mono.fromRunnable(() -> ids.forEach(this::finish)));
+    }
+
+    /** @param isLast whether the shelf is gone, since it had no other messages */
+    record Page(List<StreamMessage<String, byte[]>> messages, boolean isLast) {}
+
+    /** Takes the first messages from a shelf. */
+    Mono<Page> unshelve(String shelf, int count, Retry retry) {
+        return retried(group.pendingOf(shelf, count + 1), retry).flatMap(first -> {
+            boolean isLast = first.size() <= count;
+            List<String> ids = isLast ? first : first.subList(0, count);
+            Mono<List<StreamMessage<String, byte[]>>> messages = group.claim(name, ids, Duration.ZERO)
+                    .doOnNext(unfinished::addAll)
+                    .flatMap(this::load)
+                    .defaultIfEmpty(List.of());
+            return retried(messages, retry)
+                    .delayUntil(loaded -> isLast ? remove(shelf) : Mono.empty())
+                    .map(loaded -> new Page(loaded, isLast));
+        });
+    }
+
+    private Mono<Void> remove(String shelf) {
+        shelves.remove(shelf);
+        return group.leave(shelf, settings.processingTimeout()).onErrorComplete();
+    }
+
+    /** The group may have been deleted, and reading, which would create it again, may be waiting for this. */
+    private <T> Mono<T> retried(Mono<T> command, Retry retry) {
+        return command.onErrorResume(error -> group.create().then(Mono.error(error)))
+                .retryWhen(retry);
     }
 
     /** Messages that nobody works on must not count as such: they would never be delivered. */
@@ -214,11 +273,35 @@ final class StreamConsumer {
     /** Says regularly that this consumer still works on its messages. Never ends. */
     Mono<Void> keepAlive() {
         return settings.redelivers()
-                ? Mono.delay(settings.processingTimeout().dividedBy(3), time.scheduler())
-                        .then(Mono.defer(this::keepUnfinished).onErrorComplete())
-                        .repeat()
-                        .then()
+                ? Mono.when(regularly(Mono.defer(this::keepUnfinished)), regularly(Mono.defer(this::keepShelved)))
                 : Mono.never();
+    }
+
+    private Mono<Void> regularly(Mono<Void> work) {
+        return Mono.delay(settings.processingTimeout().dividedBy(3), time.scheduler())
+                .then(work.onErrorComplete())
+                .repeat()
+                .then();
+    }
+
+    /** A message that has moved since it was listed is not idle, so it stays where it is. */
+    private Mono<Void> keepShelved() {
+        Duration idle = settings.processingTimeout().dividedBy(4);
+        return shelves.isEmpty()
+                ? Mono.empty()
+                : group.pending()
+                        .concatMap(page -> Flux.fromIterable(
+                                        idleByShelf(page, idle).entrySet())
+                                .flatMap(ids -> group.claim(ids.getKey(), ids.getValue(), idle)))
+                        .then();
+    }
+
+    private Map<String, List<String>> idleByShelf(List<PendingMessage> pending, Duration idle) {
+        return pending.stream()
+                .filter(message -> message.getMsSinceLastDelivery() >= idle.toMillis())
+                .filter(message -> shelves.contains(message.getConsumer()))
+                .collect(Collectors.groupingBy(
+                        PendingMessage::getConsumer, Collectors.mapping(PendingMessage::getId, Collectors.toList())));
     }
 
     private Mono<Void> keepUnfinished() {
@@ -234,6 +317,8 @@ final class StreamConsumer {
     Mono<Void> leave() {
         return wake().then(Mono.fromFuture(() -> reading, true))
                 .then(group.leave(name, settings.processingTimeout()))
+                .thenMany(Flux.fromIterable(shelves).flatMap(this::remove))
+                .then()
                 .onErrorComplete()
                 // Only now, so that the next active consumer finds all messages.
                 .then(lease.end())

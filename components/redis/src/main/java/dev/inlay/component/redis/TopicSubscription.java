@@ -1,15 +1,21 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.internal.concurrent.Batcher;
-import dev.inlay.internal.concurrent.Limiter;
-import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.delivery.AfterFailure;
+import dev.inlay.internal.delivery.DeliveryEngine;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.delivery.EventSource;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
-import dev.inlay.pubsub.OrderedHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.StreamMessage;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -18,8 +24,8 @@ import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 import reactor.util.retry.RetryBackoffSpec;
 
-/** Gives the messages of a consumer to a handler, and acknowledges those that it has handled. */
-final class TopicSubscription {
+/** Reads the messages of a consumer for the engine, and acknowledges those that are done. */
+final class TopicSubscription implements EventSource<StreamEvent> {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicSubscription.class);
 
@@ -30,7 +36,10 @@ final class TopicSubscription {
     private final StreamConsumer consumer;
     private final StreamSettings settings;
     private final SubscribeRequest request;
-    private final MessageHandler handler;
+    private final DeliveryEngine<StreamEvent> engine;
+    private final KeyBacklogs backlogs;
+    private final int pageSize;
+    private final boolean hasOwnBackoff;
     private final Batcher<String> acknowledgements;
     private final Sinks.Empty<Void> end = Sinks.empty();
     private final TimeSource time;
@@ -50,41 +59,35 @@ final class TopicSubscription {
         this.request = request;
         this.time = time;
         this.format = format;
-        this.handler = new OrderedHandler(
-                limited(handler, Math.max(settings.concurrency(), request.batchSize())),
-                time,
-                request.batchSize(),
-                request.stop());
+        // The next page is read while the last one is handled.
+        int window = (int) Math.min(2L * settings.queueDepth(), Integer.MAX_VALUE);
+        DeliverySettings delivery = DeliverySettings.of(settings.concurrency(), request.batchSize(), window)
+                .overriddenBy(request.metadata());
+        this.pageSize = delivery.window() / 2;
+        this.hasOwnBackoff = DeliverySettings.setsBackoff(request.metadata());
+        this.engine = new DeliveryEngine<>(delivery, this, event -> handler.handle(event.message()), time);
         // A command whose reply was lost is retried, which does no harm.
         Retry retry = pauses();
+        this.backlogs = new KeyBacklogs(consumer, engine, delivery, format, retry, time);
         this.acknowledgements = Batcher.<String>builder(
-                        "the consumer group",
-                        String::length,
-                        ids -> group.acknowledge(ids).retryWhen(retry).takeUntilOther(end.asMono()))
+                        "the consumer group", String::length, ids -> group.acknowledge(ids)
+                                .retryWhen(retry)
+                                .takeUntilOther(end.asMono())
+                                .doOnSuccess(done -> ids.forEach(consumer::finish)))
                 .batchCount(MAX_ACKNOWLEDGEMENTS)
                 .build();
     }
 
-    /** A message whose subscriber cancels keeps its permit: after that, nothing more is to be handled. */
-    private static MessageHandler limited(MessageHandler handler, int concurrency) {
-        Limiter limiter = new Limiter("the subscription", concurrency, QueueLimit.STANDARD);
-        return message -> Mono.defer(() -> {
-            Limiter.Permit permit = limiter.permit(message.data().length);
-            return permit.acquire()
-                    .then(Mono.defer(() -> handler.handle(message)))
-                    .doOnTerminate(permit::release);
-        });
-    }
-
     /** Ends when the request is stopped and all messages are handled and acknowledged. */
     Mono<Void> run() {
+        Mono<Void> earlier = Mono.when(redeliveredMessages(), engine.whileRoom(backlogs.readNext()))
+                .takeUntilOther(request.stop());
+        Mono<Void> reading = Mono.when(newMessages(), earlier).doOnSuccess(done -> engine.drain());
         return Mono.using(
                 () -> request.stop().subscribe(done -> {}, error -> {}, this::stop),
-                stopping -> Flux.merge(1, newMessages(), redeliveredMessages())
-                        .flatMapIterable(messages -> messages, 1)
-                        .flatMap(this::deliver, settings.queueDepth(), 1)
-                        .takeUntilOther(consumer.keepAlive())
-                        .then(),
+                stopping -> Mono.when(engine.run(), reading)
+                        .then(acknowledgements.flush())
+                        .takeUntilOther(consumer.keepAlive()),
                 stopping -> {
                     stopping.dispose();
                     end.tryEmitEmpty();
@@ -96,28 +99,106 @@ final class TopicSubscription {
         consumer.wake().subscribe();
     }
 
+    /** A read is not cancelled by a stop, because Redis may have given it messages already. */
+    private Mono<Void> newMessages() {
+        Mono<Void> page = Mono.defer(() -> isStopping ? Mono.empty() : consumer.read(count()))
+                .retryWhen(pauses().filter(error -> !isStopping))
+                .onErrorComplete(error -> isStopping)
+                .flatMap(this::deliver);
+        return engine.whenRoom()
+                .takeUntilOther(request.stop())
+                .then(page)
+                .repeat(() -> !isStopping)
+                .then();
+    }
+
+    private Mono<Void> redeliveredMessages() {
+        return settings.redelivers()
+                ? Flux.defer(consumer::silent)
+                        .concatMap(this::takeOver, 1)
+                        .onErrorComplete()
+                        .then(Mono.delay(settings.redeliverInterval(), time.scheduler()))
+                        .repeat()
+                        .then()
+                : Mono.empty();
+    }
+
+    private Mono<Void> takeOver(List<String> ids) {
+        Queue<String> left = new ArrayDeque<>(ids);
+        Mono<Void> page = Mono.defer(() -> consumer.takeOver(Stream.generate(left::remove)
+                        .limit(Math.min(count(), left.size()))
+                        .toList()))
+                .flatMap(this::deliver);
+        return ids.isEmpty()
+                ? Mono.empty()
+                : engine.whenRoom().then(page).repeat(() -> !left.isEmpty()).then();
+    }
+
+    private int count() {
+        return Math.max(1, Math.min(pageSize, engine.room()));
+    }
+
     /**
      * Messages that are handled at once are acknowledged together, before the next ones are read: meanwhile, more arrive. Both
      * save commands when there are many.
      */
-    private Flux<List<StreamMessage<String, byte[]>>> newMessages() {
-        return consumer.read()
-                .retryWhen(pauses().filter(error -> !isStopping))
-                .onErrorComplete(error -> isStopping)
-                .doOnNext(messages -> acknowledgements.hold())
-                .concatWith(acknowledgements.resume().then(Mono.empty()))
-                .repeat(() -> !isStopping);
+    private Mono<Void> deliver(List<StreamMessage<String, byte[]>> messages) {
+        List<StreamEvent> events = new ArrayList<>(messages.size());
+        boolean hasKeys = false;
+        for (StreamMessage<String, byte[]> message : messages) {
+            StreamEvent event = StreamEvent.of(message, format, 0);
+            hasKeys |= event.key() != null;
+            events.add(event);
+        }
+        acknowledgements.hold();
+        if (hasKeys) {
+            return backlogs.route(events).then(acknowledgements.resume());
+        }
+        engine.addAll(events);
+        return acknowledgements.resume();
     }
 
-    private Flux<List<StreamMessage<String, byte[]>>> redeliveredMessages() {
-        return settings.redelivers()
-                ? Flux.defer(consumer::takeOver)
-                        .onErrorComplete()
-                        .concatWith(Mono.delay(settings.redeliverInterval(), time.scheduler())
-                                .takeUntilOther(request.stop())
-                                .then(Mono.empty()))
-                        .repeat(() -> !isStopping)
-                : Flux.empty();
+    @Override
+    public @Nullable String key(StreamEvent event) {
+        return event.key();
+    }
+
+    @Override
+    public long size(StreamEvent event) {
+        return event.size();
+    }
+
+    @Override
+    public int failures(StreamEvent event) {
+        return event.failures();
+    }
+
+    @Override
+    public void acknowledge(StreamEvent event) {
+        acknowledgements.add(event.id()).subscribe(null, error -> consumer.finish(event.id()));
+        String key = event.key();
+        if (key != null) {
+            backlogs.acknowledged(key, event.id());
+        }
+    }
+
+    @Override
+    public AfterFailure failed(StreamEvent event, Throwable error) {
+        String key = event.key();
+        if (key == null) {
+            return hasOwnBackoff ? AfterFailure.RETRY_OR_POSTPONE : AfterFailure.POSTPONE;
+        }
+        return backlogs.accepts(key) ? AfterFailure.RETRY_OR_POSTPONE : AfterFailure.RETRY;
+    }
+
+    /** A message without key stays pending, until a consumer takes it over. */
+    @Override
+    public Mono<Void> postpone(List<StreamEvent> events, int failures, Duration pause) {
+        StreamEvent first = events.get(0);
+        String key = first.key();
+        return key == null
+                ? Mono.fromRunnable(() -> consumer.finish(first.id()))
+                : backlogs.postpone(key, events, failures, pause);
     }
 
     private RetryBackoffSpec pauses() {
@@ -132,14 +213,5 @@ final class TopicSubscription {
                                 RedisFailures.cause(attempt.failure()));
                     }
                 });
-    }
-
-    /** Never fails. */
-    private Mono<Void> deliver(StreamMessage<String, byte[]> message) {
-        String id = message.getId();
-        return handler.handle(format.read(message))
-                .then(acknowledgements.add(id))
-                .onErrorComplete()
-                .doOnSuccess(done -> consumer.finish(id));
     }
 }

@@ -79,4 +79,19 @@ class RedisBrokerKitTests extends MessageBrokerKit {
                 .with(Map.of("processingTimeout", "300ms", "redeliverInterval", "100ms"))
                 .create(MessageBroker.class);
     }
+
+    @Override
+    protected boolean isolatesFailures() {
+        return true;
+    }
+
+    @Override
+    protected boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    protected boolean limitsConcurrency() {
+        return true;
+    }
 }

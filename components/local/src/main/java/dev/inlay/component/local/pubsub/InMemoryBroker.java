@@ -2,31 +2,35 @@ package dev.inlay.component.local.pubsub;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.delivery.AfterFailure;
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.delivery.DeliveryEngine;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.delivery.EventSource;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
-import reactor.util.concurrent.Queues;
 
 /**
- * A broker in memory. Each subscriber gets the messages of its topic one batch after the other, in the order of their publication.
+ * A broker in memory. Each subscriber gets the messages of its topic one batch after the other, in the order of their publication;
+ * one with a concurrency of its own, in the order of each key.
  * Messages without subscriber are discarded, and so are those whose handler failed. Thread-safe.
  */
 final class InMemoryBroker implements MessageBroker {
 
     private static final Logger LOG = LoggerFactory.getLogger(InMemoryBroker.class);
 
-    /** Messages that may wait for one subscriber. A power of two, because the queue would round it up. */
+    /** Messages that may wait for one subscriber. */
     private static final int MAX_WAITING = 1 << 14;
 
     private final TimeSource time;
@@ -34,8 +38,31 @@ final class InMemoryBroker implements MessageBroker {
     private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
 
-    /** @param bytes the size of the messages that wait for it */
-    private record Subscriber(String topic, Sinks.Many<BrokerMessage> messages, AtomicLong bytes) {
+    private static final class Subscriber implements EventSource<BrokerMessage> {
+
+        private final String topic;
+        private final boolean isConcurrent;
+        private final DeliveryEngine<BrokerMessage> engine;
+
+        /** The size of the messages that wait for it. */
+        private final AtomicLong bytes = new AtomicLong();
+
+        Subscriber(SubscribeRequest request, MessageHandler handler, TimeSource time) {
+            this.topic = request.topic();
+            this.isConcurrent = request.metadata().containsKey(DeliverySettings.CONCURRENCY);
+            // Nothing is fetched, so the window needs no limit: publishing has one.
+            DeliverySettings settings =
+                    new DeliverySettings(1, request.batchSize(), Integer.MAX_VALUE, Long.MAX_VALUE, Backoff.STANDARD);
+            this.engine = new DeliveryEngine<>(
+                    settings.overriddenBy(request.metadata()),
+                    this,
+                    message -> {
+                        bytes.addAndGet(-message.data().length);
+                        return handler.handle(message);
+                    },
+                    time,
+                    time.detachedScheduler()::schedule);
+        }
 
         /** As with Dapr, {@code *} at the end stands for one or more characters. */
         boolean isFor(String published) {
@@ -46,17 +73,39 @@ final class InMemoryBroker implements MessageBroker {
                             && published.startsWith(topic.substring(0, last)));
         }
 
-        /** Sinks reject calls from several threads at a time. */
-        synchronized boolean add(BrokerMessage message) {
-            Sinks.EmitResult result = messages.tryEmitNext(message);
-            if (result.isSuccess()) {
-                bytes.addAndGet(message.data().length);
+        boolean add(BrokerMessage message) {
+            if (engine.held() - engine.running() >= MAX_WAITING) {
+                return false;
             }
-            return result != Sinks.EmitResult.FAIL_OVERFLOW;
+            bytes.addAndGet(message.data().length);
+            engine.add(message);
+            return true;
         }
 
-        synchronized void end() {
-            messages.tryEmitComplete();
+        void end() {
+            engine.drain();
+        }
+
+        @Override
+        public @Nullable String key(BrokerMessage message) {
+            return isConcurrent ? message.key() : topic;
+        }
+
+        @Override
+        public long size(BrokerMessage message) {
+            return message.data().length;
+        }
+
+        @Override
+        public void acknowledge(BrokerMessage message) {}
+
+        @Override
+        public AfterFailure failed(BrokerMessage message, Throwable error) {
+            LOG.warn(
+                    "A message of topic {} is discarded because its handler failed: {}",
+                    topic,
+                    ErrorMessages.of(error));
+            return AfterFailure.SKIP;
         }
     }
 
@@ -95,7 +144,7 @@ final class InMemoryBroker implements MessageBroker {
         long waiting = 0;
         boolean isWanted = false;
         for (Subscriber subscriber : subscribers) {
-            waiting += subscriber.bytes().get();
+            waiting += subscriber.bytes.get();
             isWanted |= subscriber.isFor(message.topic());
         }
         if (isWanted && waiting >= QueueLimit.STANDARD.bytes()) {
@@ -108,12 +157,7 @@ final class InMemoryBroker implements MessageBroker {
     @Override
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
         return Mono.defer(() -> {
-            // Without locks: publishers and the subscriber would block each other.
-            Queue<BrokerMessage> waiting =
-                    Queues.<BrokerMessage>get(MAX_WAITING).get();
-            String topic = request.topic();
-            Subscriber subscriber =
-                    new Subscriber(topic, Sinks.many().unicast().onBackpressureBuffer(waiting), new AtomicLong());
+            Subscriber subscriber = new Subscriber(request, handler, time);
             subscribers.add(subscriber);
             Disposable stop = request.stop().subscribe(done -> {}, error -> {}, () -> {
                 subscribers.remove(subscriber);
@@ -122,25 +166,10 @@ final class InMemoryBroker implements MessageBroker {
             if (isClosed) {
                 subscriber.end();
             }
-            return subscriber
-                    .messages()
-                    .asFlux()
-                    .doOnNext(message -> subscriber.bytes().addAndGet(-message.data().length))
-                    .publishOn(time.detachedScheduler(), 1)
-                    .flatMap(
-                            message -> Mono.defer(() -> handler.handle(message)).onErrorResume(error -> {
-                                LOG.warn(
-                                        "A message of topic {} is discarded because its handler failed: {}",
-                                        topic,
-                                        ErrorMessages.of(error));
-                                return Mono.empty();
-                            }),
-                            request.batchSize())
-                    .doFinally(end -> {
-                        subscribers.remove(subscriber);
-                        stop.dispose();
-                    })
-                    .then();
+            return subscriber.engine.run().doFinally(end -> {
+                subscribers.remove(subscriber);
+                stop.dispose();
+            });
         });
     }
 

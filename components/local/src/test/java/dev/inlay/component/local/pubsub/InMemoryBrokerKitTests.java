@@ -10,4 +10,14 @@ class InMemoryBrokerKitTests extends MessageBrokerKit {
     protected MessageBroker createBroker() {
         return TestManifest.of("pubsub.in-memory").create(MessageBroker.class);
     }
+
+    @Override
+    protected boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    protected boolean limitsConcurrency() {
+        return true;
+    }
 }

@@ -1,7 +1,9 @@
 package dev.inlay.component.sqlite.pubsub;
 
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.pubsub.Subscription;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -32,6 +34,8 @@ final class MessageTables {
             "CREATE INDEX deliveries_key ON deliveries (topic, name, message_key, message)"
                     + " WHERE message_key IS NOT NULL");
 
+    private static final String COLUMNS = "SELECT m.id, m.data, m.metadata, d.message_key";
+
     private static final String OF_GROUP =
             " FROM deliveries d JOIN messages m ON m.id = d.message WHERE d.topic = ? AND d.name = ?"
                     + " AND (m.expires IS NULL OR m.expires > ?)";
@@ -40,7 +44,22 @@ final class MessageTables {
     private static final int PAGE_BYTES = 1 << 20;
 
     /** A stored message. */
-    record Row(long id, byte[] data, String metadata) {}
+    record Row(
+            long id, byte[] data, String metadata, @Nullable String key) {
+
+        long size() {
+            return (long) data.length + metadata.length();
+        }
+    }
+
+    /**
+     * Which messages to read.
+     *
+     * @param after the id before the first one
+     * @param upTo the id of the last one
+     * @param bytes the message that reaches this size is the last one
+     */
+    record Selection(long after, long upTo, int count, long bytes) {}
 
     /** A consumer group of a topic. */
     record Group(String topic, String name) {}
@@ -95,45 +114,47 @@ final class MessageTables {
         }
     }
 
-    /** The messages that this owner can take now. */
-    static List<Row> available(Connection connection, Group group, String owner, long now, int limit)
+    /** The messages that this owner can take now, except those with certain keys. */
+    static List<Row> available(
+            Connection connection, Group group, String owner, long now, Selection selection, List<String> skippedKeys)
             throws SQLException {
         return rows(
                 connection,
-                "SELECT m.id, m.data, m.metadata" + OF_GROUP
-                        + " AND d.due <= ? AND (d.message_key IS NULL OR NOT EXISTS (SELECT 1 FROM deliveries e"
-                        + " INDEXED BY deliveries_key"
+                selection.bytes(),
+                COLUMNS + OF_GROUP
+                        + " AND d.message > ? AND d.message <= ? AND d.due <= ? AND d.owner <> ?"
+                        + " AND (d.message_key IS NULL OR (d.message_key NOT IN (SELECT value FROM json_each(?))"
+                        + " AND NOT EXISTS (SELECT 1 FROM deliveries e INDEXED BY deliveries_key"
                         + " WHERE e.topic = d.topic AND e.name = d.name AND e.message_key = d.message_key"
-                        + " AND e.message < d.message AND e.owner <> ? AND e.due > ?)) ORDER BY d.message LIMIT ?",
+                        + " AND e.message < d.message AND e.owner <> ? AND (e.due > ? OR (e.message <= ? AND EXISTS"
+                        + " (SELECT 1 FROM messages x WHERE x.id = e.message AND (x.expires IS NULL OR x.expires > ?)))))))"
+                        + " ORDER BY d.message LIMIT ?",
                 group.topic(),
                 group.name(),
                 now,
+                selection.after(),
+                selection.upTo(),
                 now,
                 owner,
+                new String(JsonCodec.standard().encode(skippedKeys), StandardCharsets.UTF_8),
+                owner,
                 now,
-                limit);
+                selection.after(),
+                now,
+                selection.count());
     }
 
     /** A page of a group's messages after this id, also those that somebody is handling. */
     static List<Row> waiting(Connection connection, Group group, long now, long after, int limit) throws SQLException {
-        List<Row> page = new ArrayList<>();
-        try (PreparedStatement statement = prepare(
-                        connection,
-                        "SELECT m.id, m.data, m.metadata" + OF_GROUP + " AND d.message > ? ORDER BY d.message LIMIT ?",
-                        group.topic(),
-                        group.name(),
-                        now,
-                        after,
-                        Math.min(limit, PAGE_ROWS));
-                ResultSet rows = statement.executeQuery()) {
-            long bytes = 0;
-            while (bytes < PAGE_BYTES && rows.next()) {
-                Row row = new Row(rows.getLong(1), rows.getBytes(2), rows.getString(3));
-                bytes += (long) row.data().length + row.metadata().length();
-                page.add(row);
-            }
-        }
-        return page;
+        return rows(
+                connection,
+                PAGE_BYTES,
+                COLUMNS + OF_GROUP + " AND d.message > ? ORDER BY d.message LIMIT ?",
+                group.topic(),
+                group.name(),
+                now,
+                after,
+                Math.min(limit, PAGE_ROWS));
     }
 
     static long countWaiting(Connection connection, Group group, long now) throws SQLException {
@@ -144,7 +165,7 @@ final class MessageTables {
         }
     }
 
-    /** Gives a delivery to an owner, or back to nobody if the owner is empty. */
+    /** Gives a delivery to an owner. */
     static void assign(Connection connection, Group group, long message, String owner, long due) throws SQLException {
         update(
                 connection,
@@ -154,6 +175,18 @@ final class MessageTables {
                 group.topic(),
                 group.name(),
                 message);
+    }
+
+    /** Lets anybody take a delivery from a time on, unless another owner has it by now. */
+    static void giveBack(Connection connection, Group group, long message, String owner, long due) throws SQLException {
+        update(
+                connection,
+                "UPDATE deliveries SET owner = '', due = ? WHERE topic = ? AND name = ? AND message = ? AND owner = ?",
+                due,
+                group.topic(),
+                group.name(),
+                message,
+                owner);
     }
 
     /** Moves the time on for all that an owner has. */
@@ -208,12 +241,16 @@ final class MessageTables {
         update(connection, "DELETE FROM deliveries WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = message)");
     }
 
-    private static List<Row> rows(Connection connection, String sql, Object... parameters) throws SQLException {
+    private static List<Row> rows(Connection connection, long maxBytes, String sql, Object... parameters)
+            throws SQLException {
         List<Row> found = new ArrayList<>();
         try (PreparedStatement statement = prepare(connection, sql, parameters);
                 ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                found.add(new Row(rows.getLong(1), rows.getBytes(2), rows.getString(3)));
+            long bytes = 0;
+            while (bytes < maxBytes && rows.next()) {
+                Row row = new Row(rows.getLong(1), rows.getBytes(2), rows.getString(3), rows.getString(4));
+                found.add(row);
+                bytes += row.size();
             }
         }
         return found;

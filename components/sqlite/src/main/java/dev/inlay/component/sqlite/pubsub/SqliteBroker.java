@@ -7,15 +7,12 @@ import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.Pages;
-import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.OrderedHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +34,6 @@ final class SqliteBroker implements MessageBroker {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final Duration CLEAN_UP_INTERVAL = Duration.ofHours(1);
-
-    /** Messages of one subscription that are handled at a time. */
-    private static final int CONCURRENCY = 64;
 
     private final SqliteDatabase database;
     private final MessageDatabase transactions;
@@ -155,70 +149,17 @@ final class SqliteBroker implements MessageBroker {
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
         return Mono.defer(() -> {
             Group group = group(request.topic(), request.group());
-            String owner = RandomIds.uuid();
-            Mono<Void> end = Mono.firstWithSignal(request.stop(), closed.asMono());
-            OrderedHandler ordered = new OrderedHandler(handler, time, request.batchSize(), end);
-            Flux<Row> rows = take(group, owner)
-                    .repeatWhen(ends -> ends.concatMap(count -> count > 0 ? Mono.just(count) : change()))
-                    .takeUntilOther(end)
-                    .flatMapIterable(taken -> taken, 1);
-            Mono<Void> renewal = Flux.interval(settings.lease().dividedBy(3), time.scheduler())
-                    .onBackpressureDrop()
-                    .concatMap(tick -> transactions.update(connection -> MessageTables.renew(
-                            connection, group, owner, now() + settings.lease().toMillis())))
-                    .then();
+            GroupMember member = new GroupMember(
+                    transactions, settings, group, request, row -> handler.handle(message(group.topic(), row)), time);
             return createGroup(request.topic(), group.name())
-                    .thenMany(rows)
-                    .flatMap(row -> handle(group, row, ordered), CONCURRENCY)
-                    .then()
-                    .takeUntilOther(renewal)
-                    .doFinally(signal -> release(group, owner));
+                    .then(member.run(Mono.firstWithSignal(request.stop(), closed.asMono()), change()));
         });
-    }
-
-    /** Completes without a value if no message is available. */
-    private Mono<List<Row>> take(Group group, String owner) {
-        Mono<List<Row>> taken = transactions.run(connection -> {
-            List<Row> rows = MessageTables.available(connection, group, owner, now(), CONCURRENCY);
-            for (Row row : rows) {
-                MessageTables.assign(
-                        connection,
-                        group,
-                        row.id(),
-                        owner,
-                        now() + settings.lease().toMillis());
-            }
-            return rows.isEmpty() ? null : rows;
-        });
-        return transactions
-                .read(connection -> MessageTables.available(connection, group, owner, now(), 1))
-                .flatMap(first -> first.isEmpty() ? Mono.empty() : taken);
     }
 
     private Mono<Long> change() {
         return Mono.firstWithSignal(
                 Mono.delay(POLL_INTERVAL, time.scheduler()),
                 published.asFlux().next().thenReturn(0L));
-    }
-
-    private Mono<Void> handle(Group group, Row row, OrderedHandler handler) {
-        return handler.handle(message(group.topic(), row))
-                .then(transactions.update(connection -> MessageTables.acknowledge(connection, group, row.id())))
-                .onErrorResume(error -> {
-                    LOG.warn("A message of topic {} comes again: {}", group.topic(), ErrorMessages.of(error));
-                    return transactions.update(connection -> MessageTables.assign(
-                            connection,
-                            group,
-                            row.id(),
-                            "",
-                            now() + settings.retryPause().toMillis()));
-                });
-    }
-
-    private void release(Group group, String owner) {
-        transactions
-                .update(connection -> MessageTables.release(connection, group, owner))
-                .subscribe(done -> {}, error -> LOG.debug("Messages come again after their lease", error));
     }
 
     private long now() {

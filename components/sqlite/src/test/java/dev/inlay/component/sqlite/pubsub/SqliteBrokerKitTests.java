@@ -18,4 +18,19 @@ class SqliteBrokerKitTests extends MessageBrokerKit {
                 .with("redeliverInterval", "100ms")
                 .create(MessageBroker.class);
     }
+
+    @Override
+    protected boolean isolatesFailures() {
+        return true;
+    }
+
+    @Override
+    protected boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    protected boolean limitsConcurrency() {
+        return true;
+    }
 }

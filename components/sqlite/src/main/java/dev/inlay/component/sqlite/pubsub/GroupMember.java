@@ -1,0 +1,205 @@
+package dev.inlay.component.sqlite.pubsub;
+
+import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
+import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
+import dev.inlay.component.sqlite.pubsub.MessageTables.Selection;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.AfterFailure;
+import dev.inlay.internal.delivery.DeliveryEngine;
+import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.message.RandomIds;
+import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.time.TimeSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** A subscription: it leases deliveries of its consumer group for the engine, and deletes those that are done. */
+final class GroupMember implements EventSource<Row> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
+
+    /** Messages that are handled at a time, unless the subscription says otherwise. */
+    private static final int CONCURRENCY = 64;
+
+    private final MessageDatabase transactions;
+    private final SqliteBroker.Settings settings;
+    private final Group group;
+    private final TimeSource time;
+    private final String owner = RandomIds.uuid();
+    private final boolean hasOwnBackoff;
+    private final DeliveryEngine<Row> engine;
+
+    /** Completes when the engine has got the rows of the last take. */
+    private volatile CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
+
+    private volatile Position position = new Position(0, 0);
+
+    /**
+     * New messages and those that were skipped or given back share each take, so that neither kind starves the other.
+     *
+     * @param newest the greatest id that was taken
+     * @param sweep up to where the older ones have been looked at in this round
+     */
+    private record Position(long newest, long sweep) {}
+
+    private record Taken(List<Row> rows, Position position) {}
+
+    GroupMember(
+            MessageDatabase transactions,
+            SqliteBroker.Settings settings,
+            Group group,
+            SubscribeRequest request,
+            Function<Row, Mono<Void>> handler,
+            TimeSource time) {
+        this.transactions = transactions;
+        this.settings = settings;
+        this.group = group;
+        this.time = time;
+        this.hasOwnBackoff = DeliverySettings.setsBackoff(request.metadata());
+        this.engine = new DeliveryEngine<>(
+                DeliverySettings.of(CONCURRENCY, request.batchSize(), 1).overriddenBy(request.metadata()),
+                this,
+                handler,
+                time);
+    }
+
+    /**
+     * Delivers until {@code stop} completes and the messages that were taken are done.
+     *
+     * @param change completes when new messages may be there
+     */
+    Mono<Void> run(Mono<Void> stop, Mono<?> change) {
+        Mono<Void> fetching = engine.whileRoom(take().flatMap(isMore -> isMore ? Mono.empty() : change))
+                .takeUntilOther(stop)
+                .doOnSuccess(done -> engine.drain())
+                .doOnError(engine::fail)
+                .onErrorComplete()
+                .then(Mono.never());
+        Mono<Void> renewal = Flux.interval(settings.lease().dividedBy(3), time.scheduler())
+                .onBackpressureDrop()
+                .concatMap(tick ->
+                        transactions.update(connection -> MessageTables.renew(connection, group, owner, leaseEnd())))
+                .then();
+        // Runs after the acknowledgements, so the subscription ends when they are stored.
+        Mono<Void> release = transactions
+                .update(connection -> MessageTables.release(connection, group, owner))
+                .doOnError(error -> LOG.debug("Messages are redelivered after their lease", error))
+                .onErrorComplete();
+        return Mono.usingWhen(
+                Mono.just(owner), any -> Mono.firstWithSignal(engine.run(), fetching, renewal), any -> release);
+    }
+
+    /** Emits whether a message was taken. */
+    private Mono<Boolean> take() {
+        Mono<Boolean> taken = Mono.defer(() -> {
+            CompletableFuture<Void> added = new CompletableFuture<>();
+            taking = added;
+            return transactions
+                    .run(this::lease)
+                    .map(result -> {
+                        position = result.position();
+                        engine.addAll(result.rows());
+                        return !result.rows().isEmpty();
+                    })
+                    .doFinally(signal -> added.complete(null));
+        });
+        // A look does not wait for the writers of other processes.
+        return transactions
+                .read(connection -> !available(connection, new Selection(0, Long.MAX_VALUE, 1, 1))
+                        .isEmpty())
+                .flatMap(isAny -> isAny ? taken : Mono.just(false));
+    }
+
+    private Taken lease(Connection connection) throws SQLException {
+        Position from = position;
+        int count = engine.freeEvents();
+        long bytes = engine.freeBytes();
+        int half = (count + 1) / 2;
+        List<Row> older = lease(connection, new Selection(from.sweep(), from.newest(), half, bytes));
+        long left = bytes - older.stream().mapToLong(Row::size).sum();
+        // Each kind gets at least one, however large the messages are.
+        List<Row> newer = lease(
+                connection, new Selection(from.newest(), Long.MAX_VALUE, count - older.size(), Math.max(left, 1)));
+        List<Row> rows = new ArrayList<>(older);
+        rows.addAll(newer);
+        boolean isSwept = older.size() < half && left > 0;
+        return new Taken(rows, new Position(lastId(newer, from.newest()), isSwept ? 0 : lastId(older, from.sweep())));
+    }
+
+    private static long lastId(List<Row> rows, long otherwise) {
+        return rows.isEmpty() ? otherwise : rows.get(rows.size() - 1).id();
+    }
+
+    private List<Row> lease(Connection connection, Selection selection) throws SQLException {
+        List<Row> rows = available(connection, selection);
+        for (Row row : rows) {
+            MessageTables.assign(connection, group, row.id(), owner, leaseEnd());
+        }
+        return rows;
+    }
+
+    private List<Row> available(Connection connection, Selection selection) throws SQLException {
+        return MessageTables.available(connection, group, owner, now(), selection, engine.blockedKeys());
+    }
+
+    @Override
+    public @Nullable String key(Row row) {
+        return row.key();
+    }
+
+    @Override
+    public long size(Row row) {
+        return row.size();
+    }
+
+    @Override
+    public void acknowledge(Row row) {
+        transactions
+                .update(connection -> MessageTables.acknowledge(connection, group, row.id()))
+                .subscribe(done -> {}, engine::fail);
+    }
+
+    @Override
+    public AfterFailure failed(Row row, Throwable error) {
+        if (row.key() != null || hasOwnBackoff) {
+            return AfterFailure.RETRY_OR_POSTPONE;
+        }
+        LOG.warn("A message of topic {} comes again: {}", group.topic(), ErrorMessages.of(error));
+        return AfterFailure.POSTPONE;
+    }
+
+    /** The table does not count failures, so the back-off would begin anew: the pause is at least that of the component. */
+    @Override
+    public Mono<Void> postpone(List<Row> rows, int failures, Duration pause) {
+        boolean isLonger = hasOwnBackoff && pause.compareTo(settings.retryPause()) > 0;
+        long due = failures == 0 ? 0 : now() + (isLonger ? pause : settings.retryPause()).toMillis();
+        return transactions
+                .update(connection -> {
+                    for (Row row : rows) {
+                        MessageTables.giveBack(connection, group, row.id(), owner, due);
+                    }
+                })
+                // A take from before this may have later messages of the key, which the engine must still refuse.
+                .then(Mono.fromFuture(() -> taking, true))
+                .then();
+    }
+
+    private long leaseEnd() {
+        return now() + settings.lease().toMillis();
+    }
+
+    private long now() {
+        return time.now().toEpochMilli();
+    }
+}

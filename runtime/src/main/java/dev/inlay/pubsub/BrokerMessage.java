@@ -16,6 +16,9 @@ public record BrokerMessage(String topic, byte[] data, Map<String, String> metad
     /** The metadata with the key, as Dapr's publishers set it. */
     public static final String KEY = "partitionKey";
 
+    /** The metadata with the id of a message that is no CloudEvent. A broker should carry it, so that subscribers can deduplicate. */
+    public static final String ID = "inlay-message-id";
+
     /** The key of Dapr's Kafka component for received messages. */
     private static final String RECEIVED_KEY = "__key";
 

@@ -14,15 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageIds {
 
-    /** The metadata in which a publisher of this runtime gives a raw message its id. */
-    static final String KEY = "inlay-message-id";
-
     private MessageIds() {}
 
     /** Null if nothing tells the message from an equal one. */
     static @Nullable String of(BrokerMessage message) {
         Map<String, String> metadata = message.metadata();
-        String given = metadata.get(KEY);
+        String given = metadata.get(BrokerMessage.ID);
         if (given != null && !given.isEmpty()) {
             return given;
         }

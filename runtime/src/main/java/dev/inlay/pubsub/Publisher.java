@@ -202,7 +202,7 @@ final class Publisher {
             }
             if (EventEnvelope.isRaw(metadata)) {
                 EventEnvelope.addTrace(trace, metadata);
-                metadata.computeIfAbsent(MessageIds.KEY, key -> RandomIds.uuid());
+                metadata.computeIfAbsent(BrokerMessage.ID, key -> RandomIds.uuid());
                 return raw;
             }
             Instant now = time.now();

@@ -5,7 +5,9 @@ import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
+import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.InternalSubscription;
+import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.RawPublishClient;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +41,7 @@ final class Outbox {
     private final BlockContext context;
     private final Map<OutboxSettings, InternalSubscription> relays = new HashMap<>();
     private volatile @Nullable RawPublishClient events;
+    private volatile @Nullable EventPreparation traces;
     private boolean isStarted;
 
     Outbox(BlockContext context) {
@@ -46,7 +49,8 @@ final class Outbox {
     }
 
     /** To be called before anything else. */
-    void connect(RawPublishClient client) {
+    void connect(RawPublishClient client, EventPreparation preparation) {
+        traces = preparation;
         events = client;
     }
 
@@ -120,7 +124,11 @@ final class Outbox {
         return events().receive(
                         settings.internalPubsub(),
                         settings.internalTopic(),
-                        new OutboxRelay(settings, markers(settings), events()::publish, context.time()));
+                        new OutboxRelay(settings, markers(settings), this::forward, context.time()));
+    }
+
+    private Mono<Void> forward(PublishRequest event) {
+        return Objects.requireNonNull(traces).inTraceOf(event, () -> events().publish(event));
     }
 
     Mono<Void> stop() {

@@ -9,6 +9,7 @@ import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.MetadataField;
+import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.telemetry.ComponentObservation;
 import java.util.List;
@@ -85,7 +86,7 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
 
         @Override
         public void connect(BlockClients blocks) {
-            outbox.connect(blocks.client(RawPublishClient.class));
+            outbox.connect(blocks.client(RawPublishClient.class), blocks.client(EventPreparation.class));
         }
 
         @Override

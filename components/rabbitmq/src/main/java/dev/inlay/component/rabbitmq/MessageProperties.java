@@ -59,8 +59,16 @@ final class MessageProperties {
                 headers.put(FIRST_KEY, routingKey);
             }
             properties.headers(headers);
-        } else if (key != null) {
-            properties.headers(Map.of(BrokerMessage.KEY, key));
+        } else {
+            Map<String, Object> headers = new HashMap<>();
+            if (key != null) {
+                headers.put(BrokerMessage.KEY, key);
+            }
+            String id = metadata.get(BrokerMessage.ID);
+            if (id != null) {
+                headers.put(BrokerMessage.ID, id);
+            }
+            properties.headers(headers.isEmpty() ? null : headers);
         }
         Duration ttl = settings.ttl();
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
@@ -143,6 +151,7 @@ final class MessageProperties {
         Object firstKey = headers.remove(FIRST_KEY);
         Map<String, String> metadata = new TreeMap<>();
         put(metadata, BrokerMessage.KEY, headers.get(BrokerMessage.KEY));
+        put(metadata, BrokerMessage.ID, headers.remove(BrokerMessage.ID));
         String key = firstKey == null ? routingKey : firstKey.toString();
         put(metadata, ROUTING_KEY, key.isEmpty() ? null : key);
         if (isDeadLetter(headers)) {

@@ -25,6 +25,14 @@ class MessagePropertiesTests {
     }
 
     @Test
+    void aRawMessageKeepsItsId() {
+        Map<String, String> metadata = Map.of(BrokerMessage.ID, "7", BrokerMessage.KEY, "bob");
+
+        assertThat(MessageProperties.read("", properties(MANIFEST, metadata), false))
+                .isEqualTo(metadata);
+    }
+
+    @Test
     void metadataBecomesProperties() {
         BasicProperties properties = properties(
                 MANIFEST,

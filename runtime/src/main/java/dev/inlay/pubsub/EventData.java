@@ -31,6 +31,10 @@ final class EventData {
 
     private EventData() {}
 
+    static boolean isNull(byte[] data) {
+        return Arrays.equals(data, NULL);
+    }
+
     /** The content type of a value for which the publisher names none. */
     static String defaultType(@Nullable Object value) {
         return (value instanceof byte[] ? ContentType.BYTES : ContentType.JSON).mediaType();

@@ -183,6 +183,9 @@ final class EventEnvelope {
                         .is(ContentType.BYTES);
         if (isBinary && !isOfRuntime(message.data())) {
             return ofAttributes(attributes, contentType, message.data());
+        } else if (EventData.isNull(message.data())) {
+            // A tombstone of Kafka, which says that its key is deleted.
+            return ofRawPayload(message, pubsub, ContentType.JSON);
         }
         Map<String, byte[]> fields = JsonText.fields(message.data());
         boolean isEvent = fields.containsKey(SPEC_VERSION)

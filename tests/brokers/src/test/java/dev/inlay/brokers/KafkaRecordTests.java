@@ -5,6 +5,13 @@ import static dev.inlay.testkit.component.Calls.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.app.AppHealth;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -12,6 +19,7 @@ import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.kafka.KafkaServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,6 +156,70 @@ class KafkaRecordTests {
         assertThat(letter.key()).isEqualTo(BINARY);
         assertThat(letter.value()).isEqualTo(BINARY);
         assertThat(letter.headers()).containsAll(sent.headers());
+    }
+
+    @Test
+    void an_application_gets_tombstones_binary_keys_and_binary_mode_events_in_their_order(@TempDir Path folder)
+            throws Exception {
+        ProducerRecord<byte[], byte[]> binary = record("mixed", "key", "text");
+        Map.of(
+                        "ce_specversion",
+                        "1.0",
+                        "ce_id",
+                        "1",
+                        "ce_source",
+                        "/till",
+                        "ce_type",
+                        "sale",
+                        "content-type",
+                        "text/plain")
+                .forEach((name, value) -> binary.headers().add(name, value.getBytes(UTF_8)));
+        for (ProducerRecord<byte[], byte[]> record : List.of(
+                record("mixed", "key", null),
+                binary,
+                new ProducerRecord<>("mixed", BINARY, "{\"data\": \"last\"}".getBytes(UTF_8)))) {
+            producer.send(record).get();
+        }
+        Files.writeString(folder.resolve("pubsub.yaml"), """
+                apiVersion: dapr.io/v1alpha1
+                kind: Component
+                metadata: {name: pubsub}
+                spec:
+                  type: pubsub.kafka
+                  version: v1
+                  metadata:
+                  - {name: brokers, value: "%s"}
+                  - {name: authType, value: none}
+                  - {name: initialOffset, value: oldest}
+                """.formatted(server.address()));
+        List<String> events = new CopyOnWriteArrayList<>();
+        InlayRuntime runtime = InlayRuntimes.builder(
+                        RuntimeOptions.of("app").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
+                .build();
+        try {
+            runtime.start().block();
+            runtime.serve(request -> request.method().equals("events")
+                            ? request.body().toBytes(1 << 20).map(event -> {
+                                events.add(SubscribingApplication.data(event) + " of "
+                                        + request.headers().first("__key"));
+                                return ok("");
+                            })
+                            : Mono.just(ok(
+                                    request.method().equals("dapr/subscribe")
+                                            ? "[{\"pubsubname\": \"pubsub\", \"topic\": \"mixed\", \"route\": \"/events\"}]"
+                                            : "{}")))
+                    .block();
+            runtime.startInbound(AppHealth.alwaysHealthy()).block();
+
+            eventually(() -> assertThat(events).containsExactly("null of key", "text of key", "last of %08%96%01"));
+            awaitNoLag(open(Map.of()), "mixed");
+        } finally {
+            runtime.stop().block();
+        }
+    }
+
+    private static InvokeResponse ok(String body) {
+        return new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(body.getBytes(UTF_8)));
     }
 
     private MessageBroker open(Map<String, String> fields) {

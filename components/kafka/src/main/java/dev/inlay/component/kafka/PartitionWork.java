@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -172,15 +171,7 @@ final class PartitionWork {
 
         @Override
         public long size(Fetched fetched) {
-            long size = length(fetched.record.key()) + length(fetched.record.value());
-            for (Header header : fetched.record.headers()) {
-                size += header.key().length() + length(header.value());
-            }
-            return size;
-        }
-
-        private static long length(byte @Nullable [] bytes) {
-            return bytes == null ? 0 : bytes.length;
+            return RecordFormat.size(fetched.record);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.inlay.component.kafka;
 
+import dev.inlay.internal.event.BinaryMode;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.pubsub.BrokerMessage;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -8,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,8 +34,6 @@ final class RecordFormat {
      * this metadata, and gets the original bytes back.
      */
     private static final String ESCAPED = "__escaped";
-
-    private static final String CONTENT_TYPE = "content-type";
 
     /** A record with this header is a CloudEvent in binary mode. */
     private static final String SPEC_VERSION = "ce_specversion";
@@ -129,7 +128,8 @@ final class RecordFormat {
             String name = header.key();
             // A dead letter is published with the metadata of its message, and its topic may have fewer partitions.
             if (isIncluded(name) && !name.equals(PARTITION) && !name.equals(ESCAPED)) {
-                boolean isAttribute = hasAttributes && (name.startsWith("ce_") || name.equals(CONTENT_TYPE));
+                boolean isAttribute =
+                        hasAttributes && (BinaryMode.attribute(name) != null || name.equalsIgnoreCase("content-type"));
                 byte[] value = header.value() == null ? new byte[0] : header.value();
                 put(name, value, escapesValues && !isAttribute, metadata, escaped);
             }
@@ -143,12 +143,26 @@ final class RecordFormat {
         return new BrokerMessage(record.topic(), data, metadata);
     }
 
+    /** The bytes of the key, the value and the headers. */
+    static long size(ConsumerRecord<byte[], byte[]> record) {
+        long size = length(record.key()) + length(record.value());
+        for (Header header : record.headers()) {
+            size += header.key().length() + length(header.value());
+        }
+        return size;
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
     /** Whether it is a CloudEvent in binary mode for which {@code null} would be four bytes of data. */
     private static boolean hasOtherDataThanJson(Map<String, String> metadata) {
-        return metadata.containsKey(SPEC_VERSION)
-                && !metadata.getOrDefault(CONTENT_TYPE, "json")
-                        .toLowerCase(Locale.ROOT)
-                        .contains("json");
+        if (!metadata.containsKey(SPEC_VERSION)) {
+            return false;
+        }
+        String type = BinaryMode.contentType(metadata);
+        return !type.isEmpty() && !ContentType.of(type).isJson();
     }
 
     private boolean isIncluded(String name) {

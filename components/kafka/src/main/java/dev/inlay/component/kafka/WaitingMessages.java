@@ -14,7 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.header.Header;
 
 /** Reads what waits for a group, without being a member. */
 final class WaitingMessages {
@@ -81,7 +80,7 @@ final class WaitingMessages {
                 List<ConsumerRecord<byte[], byte[]>> next = records.records(partition);
                 int count = Math.min(next.size(), limit - counts.getOrDefault(partition, 0));
                 all.addAll(next.subList(0, count));
-                bytes += next.stream().mapToLong(WaitingMessages::size).sum();
+                bytes += next.stream().mapToLong(RecordFormat::size).sum();
                 counts.merge(partition, count, Integer::sum);
             }
             found = all.stream()
@@ -96,13 +95,5 @@ final class WaitingMessages {
         }
         unread.replaceAll((partition, place) -> new Place(consumer.position(partition), place.end()));
         return new Page(found, found.size() < limit ? unread : Map.of());
-    }
-
-    private static long size(ConsumerRecord<byte[], byte[]> record) {
-        long size = (long) Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
-        for (Header header : record.headers()) {
-            size += (long) header.key().length() + (header.value() == null ? 0 : header.value().length);
-        }
-        return size;
     }
 }

@@ -24,6 +24,21 @@ class RabbitBrokerKitTests extends MessageBrokerKit {
                 .create(MessageBroker.class);
     }
 
+    @Override
+    protected boolean isolatesFailures() {
+        return true;
+    }
+
+    @Override
+    protected boolean fillsBatches() {
+        return true;
+    }
+
+    @Override
+    protected boolean limitsConcurrency() {
+        return true;
+    }
+
     /** RabbitMQ would have to deliver the messages and take them back. */
     @Override
     protected boolean canPeek() {

@@ -159,7 +159,7 @@ class RabbitRedeliveryTests extends RabbitFixture {
     void restarts_do_not_use_up_the_delivery_limit_of_a_quorum_queue() throws Exception {
         MessageBroker broker = open(KEPT);
         Map<String, String> quorum = Map.of("queueType", "quorum");
-        await(broker.subscribe(new SubscribeRequest("restarted", "", quorum, 1, Mono.empty()), this::handle));
+        await(broker.createGroup(request("restarted", quorum)));
         publishAll(broker, "restarted", 3, number -> "same");
 
         for (int i = 0; i < DELIVERIES; i++) {

@@ -248,12 +248,11 @@ class RabbitTests extends RabbitFixture {
     @Test
     void messages_are_counted_in_the_queue_that_the_subscription_names() {
         MessageBroker broker = open(Map.of("deletedWhenUnused", "false", "exchangeKind", "Direct"));
-        await(broker.subscribe(
-                new SubscribeRequest("named", "", Map.of("queueName", "mine"), 1, Mono.empty()),
-                message -> Mono.empty()));
+        await(broker.createGroup(request("named", Map.of("queueName", "mine"))));
 
         publishAll(broker, "named", 3, number -> "");
 
         assertThat(await(broker.countWaiting("named", ""))).isEqualTo(3);
+        assertThat(await(open(KEPT).countWaiting("named", ""))).isZero();
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -136,8 +137,17 @@ final class RabbitBroker implements MessageBroker {
 
     @Override
     public Mono<Void> createGroup(String topic, String group) {
+        return declare(() -> plan(topic, group));
+    }
+
+    @Override
+    public Mono<Void> createGroup(SubscribeRequest subscription) {
+        return declare(() -> plan(subscription));
+    }
+
+    private Mono<Void> declare(Supplier<QueuePlan> queue) {
         return consuming.call(() -> {
-            topology.declareQueue(plan(topic, group));
+            topology.declareQueue(queue.get());
             return null;
         });
     }

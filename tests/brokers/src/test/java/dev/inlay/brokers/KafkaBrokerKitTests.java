@@ -30,6 +30,17 @@ class KafkaBrokerKitTests extends MessageBrokerKit {
     }
 
     @Override
+    protected boolean fillsBatches() {
+        return true;
+    }
+
+    /** For each partition. The few small messages of the test go to one: the client changes it when a batch is full. */
+    @Override
+    protected boolean limitsConcurrency() {
+        return true;
+    }
+
+    @Override
     protected MessageBroker createBroker() {
         return TestManifest.of("pubsub.kafka")
                 .with("brokers", Objects.requireNonNull(server).address())

@@ -5,7 +5,6 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.Subscription.Batches;
-import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
@@ -142,8 +141,8 @@ final class BatchSender implements EventSender {
 
     /** Never fails: events without a result get the error. */
     private Mono<Void> send(String path, Map<String, Entry> entries) {
-        return context.policies()
-                .forComponentInbound(subscription.pubsub(), ComponentKind.PUBSUB)
+        return new InboundPolicy(context, subscription)
+                .current()
                 .run(() -> attempt(path, entries), new DeliveryOutcomes<>())
                 .onErrorResume(error -> {
                     entries.values().forEach(entry -> entry.result().error(error));

@@ -89,15 +89,17 @@ final class Delivery implements MessageBroker.MessageHandler {
             path = rules.path(event::toRoutedJson, skipsFailedRules);
         } catch (CodecException | IllegalArgumentException invalid) {
             if (dropsInvalid) {
-                String reason = ErrorMessages.of(invalid)
-                        + (invalid instanceof CodecException
-                                ? " (cure: the metadata rawPayload=true of the subscription, if it has no CloudEvent)"
-                                : "");
+                boolean isUnreadable = invalid instanceof CodecException;
+                String cure = isUnreadable
+                        ? " (cure: the metadata rawPayload=true of the subscription, if it has no CloudEvent)"
+                        : "";
+                String reason = ErrorMessages.of(invalid) + cure;
+                // The message of a parser quotes the payload.
                 LOG.warn(
                         "A message of topic {} in {} is not delivered again: {}",
                         message.topic(),
                         subscription.pubsub(),
-                        reason);
+                        isUnreadable ? "it is no valid CloudEvent" + cure : reason);
                 return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.rejected(reason)));
             }
             return notSent(message, MessageHeaders.empty(), Mono.error(invalid));

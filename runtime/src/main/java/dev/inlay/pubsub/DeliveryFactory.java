@@ -35,7 +35,7 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
         Subscription.Batches batches = subscription.batches();
         return batches != null && receiver instanceof AppReceiver application
                 ? new BatchSender(subscription, batches, context, application, stop)
-                : new SingleSender(context, receiver);
+                : new SingleSender(context, receiver, new InboundPolicy(context, subscription));
     }
 
     private MessageHandler handler(Subscription subscription, EventSender sender, BooleanSupplier isStopping) {

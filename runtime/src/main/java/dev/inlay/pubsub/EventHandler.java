@@ -12,6 +12,16 @@ public interface EventHandler {
     Type dataType();
 
     /**
+     * Checks events before {@link #handle}, which gets only the valid ones. The others are not delivered again. Called on any
+     * thread; must not block.
+     *
+     * @return for each event why it is invalid, or an empty text; no value if all are valid. The texts are logged
+     */
+    default Mono<List<String>> validate(List<Received> events) {
+        return Mono.empty();
+    }
+
+    /**
      * Handles events. Called on any thread; must not block. If it fails, the events are delivered again, or dropped after a
      * {@link DropEventException}.
      *

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -49,44 +51,86 @@ final class EventHandlers {
     }
 
     /**
-     * Delivers events to the handler of a path, which must exist. Those that cannot be read are not delivered again: they would be
-     * the same.
+     * Delivers events to the handler of a path, which must exist. Those that are unreadable or invalid are not delivered again:
+     * they would be the same.
      *
      * @param events by any ids
-     * @return the status of each event by its id. Fails if the events that can be read are to be delivered again
+     * @return the status of each event by its id. Those without one are to be delivered again; fails if that is all
      */
     Mono<Map<String, DeliveryStatus>> deliver(String path, Map<String, ReceivedEvent> events, MessageHeaders trace) {
         EventHandler handler = Objects.requireNonNull(byPath.get(path));
         Map<String, DeliveryStatus> statuses = new HashMap<>();
-        List<String> names = new ArrayList<>();
-        List<EventHandler.Received> readable = new ArrayList<>();
+        List<Readable> readable = new ArrayList<>();
         events.forEach((id, event) -> {
-            String name = "event " + event.event().textOrEmpty("id") + " of topic "
-                    + event.message().topic() + " in " + event.pubsub();
             try {
-                readable.add(new EventHandler.Received(
-                        event.event().toEvent(handler.dataType(), json), event.headers(trace)));
-                names.add(name);
+                readable.add(new Readable(
+                        id,
+                        event,
+                        new EventHandler.Received(
+                                event.event().toEvent(handler.dataType(), json), event.headers(trace))));
             } catch (CodecException e) {
-                logDropped(name, e);
+                logDropped(event, UnreadableData.describe(handler.dataType(), e));
                 statuses.put(id, DeliveryStatus.rejected(ErrorMessages.of(e)));
             }
         });
-        Mono<Void> handled =
-                readable.isEmpty() ? Mono.empty() : ApplicationCode.guard(Mono.defer(() -> handler.handle(readable)));
-        return handled.thenReturn(DeliveryStatus.SUCCESS)
+        if (readable.isEmpty()) {
+            return Mono.just(statuses);
+        }
+        return ApplicationCode.guard(Mono.defer(() -> handler.validate(received(readable)))
+                        .map(reasons -> valid(readable, reasons, statuses))
+                        .defaultIfEmpty(readable)
+                        .flatMap(valid -> valid.isEmpty() ? Mono.empty() : handler.handle(received(valid))))
+                .thenReturn(DeliveryStatus.SUCCESS)
                 .onErrorResume(DropEventException.class, error -> {
-                    names.forEach(name -> logDropped(name, error));
+                    open(readable, statuses).forEach(event -> logDropped(event, ErrorMessages.of(error)));
                     return Mono.just(DeliveryStatus.dropped(ErrorMessages.of(error)));
                 })
-                .doOnError(error -> LOG.error("{} has failed for the {}", path, String.join(", ", names), error))
+                .doOnError(error -> LOG.error(
+                        "{} has failed for the {}",
+                        path,
+                        open(readable, statuses).map(EventHandlers::name).collect(Collectors.joining(", ")),
+                        error))
                 .map(status -> {
                     events.keySet().forEach(id -> statuses.putIfAbsent(id, status));
                     return statuses;
-                });
+                })
+                // The rejected events of a batch must not be retried with the others.
+                .onErrorResume(error -> statuses.isEmpty() ? Mono.error(error) : Mono.just(statuses));
     }
 
-    private static void logDropped(String event, Throwable reason) {
-        LOG.warn("The {} is not delivered again: {}", event, ErrorMessages.of(reason));
+    private record Readable(String id, ReceivedEvent event, EventHandler.Received received) {}
+
+    private static List<EventHandler.Received> received(List<Readable> events) {
+        return events.stream().map(Readable::received).toList();
+    }
+
+    /** Those that have no status yet. */
+    private static Stream<ReceivedEvent> open(List<Readable> events, Map<String, DeliveryStatus> statuses) {
+        return events.stream().filter(each -> !statuses.containsKey(each.id())).map(Readable::event);
+    }
+
+    /** @param statuses gets the invalid ones */
+    private static List<Readable> valid(
+            List<Readable> events, List<String> reasons, Map<String, DeliveryStatus> statuses) {
+        List<Readable> valid = new ArrayList<>();
+        for (int i = 0; i < events.size(); i++) {
+            Readable event = events.get(i);
+            if (reasons.get(i).isEmpty()) {
+                valid.add(event);
+            } else {
+                logDropped(event.event(), reasons.get(i));
+                statuses.put(event.id(), DeliveryStatus.rejected(reasons.get(i)));
+            }
+        }
+        return valid;
+    }
+
+    private static String name(ReceivedEvent event) {
+        return "event " + event.event().textOrEmpty("id") + " of topic "
+                + event.message().topic() + " in " + event.pubsub();
+    }
+
+    private static void logDropped(ReceivedEvent event, String reason) {
+        LOG.warn("The {} is not delivered again: {}", name(event), reason);
     }
 }

@@ -2,17 +2,15 @@ package dev.inlay.pubsub;
 
 import dev.inlay.block.BlockContext;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
 import dev.inlay.time.internal.Handoff;
 import reactor.core.publisher.Mono;
 
 /** Sends each event with a call of its own. */
-record SingleSender(BlockContext context, EventReceiver receiver) implements EventSender {
+record SingleSender(BlockContext context, EventReceiver receiver, InboundPolicy policy) implements EventSender {
 
     @Override
     public Mono<DeliveryStatus> send(ReceivedEvent event) {
-        return context.policies()
-                .forComponentInbound(event.pubsub(), ComponentKind.PUBSUB)
+        return policy.current()
                 .run(
                         () -> context.telemetry()
                                 .observeInbound(

@@ -19,7 +19,8 @@ import java.lang.annotation.Target;
  * publisher such as {@code Mono<Void>}. One that returns no publisher may block.
  *
  * <p>If the method fails, the event is delivered again: as the resiliency policy says, and then by the broker. After a
- * {@link DropEventException}, and if the data cannot be read, it is not.
+ * {@link DropEventException}, and if the data cannot be read, it is not; nor if the parameter has {@code @Valid} and the data
+ * are invalid. The properties {@code inlay.pubsub.listener} set retries, back-off and concurrency.
  *
  * <p>A method with {@code @PostMapping} stays an endpoint. The runtime calls its path.
  *
@@ -29,6 +30,12 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Topic {
+
+    /**
+     * The name of the listener in the properties {@code inlay.pubsub.listeners.<id>}; by default that of the topic. Methods for the
+     * same topic are one listener.
+     */
+    String id() default "";
 
     /** The name of the broker's component. */
     String pubsub() default "pubsub";

@@ -1,6 +1,9 @@
 package dev.inlay.resiliency;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
@@ -19,6 +22,19 @@ public interface Policy {
     /** This policy with another one inside: each attempt is made under the inner one. */
     default Policy around(Policy inner) {
         return new NestedPolicy(this, inner);
+    }
+
+    /**
+     * This policy with other retries. Its timeout and its circuit breaker stay.
+     *
+     * @param operation the name of the operation in the log
+     * @param maxAttempts the first attempt and its retries
+     * @param pause the delay after a number of failures
+     */
+    default Policy withRetries(String operation, int maxAttempts, IntFunction<Duration> pause, TimeSource time) {
+        return new TargetPolicy(operation, null, null, null, NoPolicyListener.INSTANCE, time)
+                .withRetries(operation, maxAttempts, pause, time)
+                .around(this);
     }
 
     /** Whether the call can be retried, so that its input must stay available. */

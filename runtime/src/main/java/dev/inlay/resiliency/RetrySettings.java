@@ -2,6 +2,7 @@ package dev.inlay.resiliency;
 
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,7 @@ record RetrySettings(
     }
 
     /** The delays before retries. */
-    sealed interface Backoff permits Constant, Exponential {
+    sealed interface Backoff permits Constant, Exponential, Computed {
 
         /**
          * The delay before a retry.
@@ -55,7 +56,22 @@ record RetrySettings(
         Duration interval(int attempt, DoubleSupplier random);
 
         /** After how long no further retry starts; null for no limit. */
-        @Nullable Duration maxElapsed();
+        @Nullable
+        Duration maxElapsed();
+    }
+
+    /** Delays by the number of failures. */
+    record Computed(IntFunction<Duration> pause) implements Backoff {
+
+        @Override
+        public Duration interval(int attempt, DoubleSupplier random) {
+            return pause.apply(attempt);
+        }
+
+        @Override
+        public @Nullable Duration maxElapsed() {
+            return null;
+        }
     }
 
     /** A constant delay. */

@@ -5,6 +5,7 @@ import dev.inlay.time.TimeSource;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.timelimiter.TimeLimiter;
 import java.time.Duration;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -30,6 +31,13 @@ record TargetPolicy(
 
     /** A retry policy with its Resilience4j instance. */
     record Retries(Retry instance, RetrySettings settings) {}
+
+    @Override
+    public Policy withRetries(String name, int maxAttempts, IntFunction<Duration> pause, TimeSource source) {
+        RetrySettings settings = RetrySettings.of(new RetrySettings.Computed(pause), maxAttempts - 1);
+        Retries retries = new Retries(Retry.of(name, RetryLoop.config(settings)), settings);
+        return new TargetPolicy(name, timeout, breaker, retries, listener, source);
+    }
 
     @Override
     public boolean hasRetries() {

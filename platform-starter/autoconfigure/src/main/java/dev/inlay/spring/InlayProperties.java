@@ -223,8 +223,47 @@ public record InlayProperties(
      *
      * @param embedded Whether to use the embedded broker, an SQLite file that all applications of a user share, if no component
      *     with the name pubsub is configured. Defaults to true, but to false in Kubernetes.
+     * @param listener Settings of all methods with @Topic.
+     * @param listeners Settings by the id of a @Topic, which defaults to the name of its topic. They override those of all
+     *     methods.
      */
-    public record Pubsub(@Nullable Boolean embedded) {}
+    public record Pubsub(
+            @Nullable Boolean embedded,
+            @DefaultValue Listener listener,
+            @DefaultValue Map<String, Listener> listeners) {
+
+        @ConstructorBinding
+        public Pubsub {}
+
+        /** Settings without any for listeners. */
+        public Pubsub(@Nullable Boolean embedded) {
+            this(embedded, new Listener(null, new Retry(null, null, null, null)), Map.of());
+        }
+    }
+
+    /**
+     * Settings of the methods for a topic.
+     *
+     * @param concurrency Maximum number of events that an instance handles at a time. Defaults to that of the broker.
+     * @param retry Settings for events whose method fails.
+     */
+    public record Listener(
+            @Nullable Integer concurrency, @DefaultValue Retry retry) {}
+
+    /**
+     * Settings for events whose method fails.
+     *
+     * @param maxAttempts Maximum number of attempts, including the first, before an event goes to the dead letter topic or back
+     *     to the broker. Replaces the retry policy of a Resiliency manifest. Defaults to that policy, otherwise to 1.
+     * @param initialInterval Pause before the first retry or redelivery. Defaults to 100ms, for redeliveries to that of the broker.
+     * @param multiplier Factor by which the pause grows. Defaults to 2, for redeliveries to that of the broker.
+     * @param maxInterval Maximum pause. Defaults to 10s, for redeliveries to that of the broker.
+     */
+    public record Retry(
+            @Nullable Integer maxAttempts,
+            @Nullable Duration initialInterval,
+            @Nullable Double multiplier,
+            @Nullable Duration maxInterval) {}
 
     /**
      * Settings of service invocation.

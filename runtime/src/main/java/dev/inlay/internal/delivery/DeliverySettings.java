@@ -20,6 +20,7 @@ public record DeliverySettings(int concurrency, int batchSize, int maxEvents, lo
 
     // The metadata of a subscription.
     public static final String CONCURRENCY = "deliveryConcurrency";
+    public static final String MAX_ATTEMPTS = "deliveryMaxAttempts";
     public static final String MAX_BYTES = "deliveryWindowBytes";
     public static final String INITIAL_INTERVAL = "redeliveryInitialInterval";
     public static final String MAX_INTERVAL = "redeliveryMaxInterval";
@@ -47,6 +48,7 @@ public record DeliverySettings(int concurrency, int batchSize, int maxEvents, lo
      * @throws IllegalArgumentException if a value is invalid
      */
     public DeliverySettings overriddenBy(Map<String, String> metadata) {
+        maxAttempts(metadata);
         Duration first = interval(metadata, INITIAL_INTERVAL, backoff.first());
         // The broker's limit must not cut the interval that the subscription asks for.
         boolean isLonger = metadata.containsKey(INITIAL_INTERVAL) && first.compareTo(backoff.max()) > 0;
@@ -60,6 +62,18 @@ public record DeliverySettings(int concurrency, int batchSize, int maxEvents, lo
                 maxEvents,
                 read(metadata, MAX_BYTES, maxBytes, Long::valueOf, value -> value >= 1, positive),
                 new Backoff(first, max, multiplier));
+    }
+
+    /** @throws IllegalArgumentException if a value in the metadata of a subscription is invalid */
+    public static void check(Map<String, String> metadata) {
+        of(1, 1, 1).overriddenBy(metadata);
+    }
+
+    /** How often the application gets an event before a delivery has failed; 0 if the resiliency policy decides. */
+    public static int maxAttempts(Map<String, String> metadata) {
+        return metadata.containsKey(MAX_ATTEMPTS)
+                ? read(metadata, MAX_ATTEMPTS, 0, Integer::valueOf, value -> value >= 1, "a whole number, at least 1")
+                : 0;
     }
 
     /** Whether a subscription has a back-off of its own, which then also applies where the broker would redeliver. */

@@ -52,7 +52,10 @@ public class InlayMethodAutoConfiguration {
                 beans,
                 environment,
                 runtime,
-                List.of(jobs, new TopicMethods(beans::resolveEmbeddedValue, basePath(beans), application)));
+                List.of(
+                        jobs,
+                        new TopicMethods(
+                                beans::resolveEmbeddedValue, basePath(beans), application, environment, beans)));
     }
 
     /** That of the web server which runs: shared configuration may have the properties of the other type, too. */

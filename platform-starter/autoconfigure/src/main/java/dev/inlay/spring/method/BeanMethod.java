@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,10 +71,18 @@ public final class BeanMethod {
                     .flatMapMany(result -> result)
                     .then());
         }
-        return Mono.deferContextual(
-                        context -> Mono.fromCallable(() -> ApplicationCode.call(context, () -> invoke(arguments))))
-                .then()
+        return onBlockingThread(() -> invoke(arguments)).then();
+    }
+
+    /** Runs other code of the application as a method that may block. */
+    public <T> Mono<T> onBlockingThread(Callable<@Nullable T> code) {
+        return Mono.deferContextual(context -> Mono.<T>fromCallable(() -> ApplicationCode.call(context, code)))
                 .subscribeOn(threads);
+    }
+
+    /** The bean, which is created if it is lazy. */
+    public Object bean() {
+        return bean.get();
     }
 
     private @Nullable Object invoke(@Nullable Object... arguments) throws Exception {

@@ -69,6 +69,7 @@ public final class BeanMethodRegistrar
                 kinds.forEach(kind -> addMethods(bean, type, kind));
             }
         }
+        kinds.forEach(MethodKind::checkSettings);
         found.forEach(kind -> kind.register(runtime.getObject()));
     }
 

@@ -17,6 +17,9 @@ public interface MethodKind<A extends Annotation> {
     /** @throws InvalidMethodException if the method cannot be called as the annotation says */
     void add(BeanMethod method, A annotation);
 
+    /** Called after the last method, also if there is none. Fails if settings are for methods that do not exist. */
+    default void checkSettings() {}
+
     /** Called at the end, if the application has any such method. */
     void register(InlayRuntime runtime);
 }

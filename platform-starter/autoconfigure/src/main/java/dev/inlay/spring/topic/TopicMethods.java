@@ -3,6 +3,7 @@ package dev.inlay.spring.topic;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
+import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.pubsub.Topic;
@@ -18,10 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringValueResolver;
 
 /** Subscribes the methods with {@link Topic @Topic}. */
@@ -32,15 +37,32 @@ public final class TopicMethods implements MethodKind<Topic> {
     private final String basePath;
     private final ObjectProvider<AppChannel> application;
 
+    private final ListenerSettings listeners;
+    private final EventValidation validation;
+
     /** By broker and topic. */
     private final Map<List<String>, List<Subscriber>> subscribers = new LinkedHashMap<>();
+
+    /** Without properties and validation. */
+    public TopicMethods(StringValueResolver texts, String basePath, ObjectProvider<AppChannel> application) {
+        this(texts, basePath, application, new AbstractEnvironment() {}, new StaticListableBeanFactory());
+    }
 
     /**
      * @param texts replaces placeholders
      * @param basePath that of all endpoints, with placeholders
      * @param application calls methods that are endpoints
+     * @param environment has the properties of listeners
+     * @param beans has the validator, if there is one
      */
-    public TopicMethods(StringValueResolver texts, String basePath, ObjectProvider<AppChannel> application) {
+    public TopicMethods(
+            StringValueResolver texts,
+            String basePath,
+            ObjectProvider<AppChannel> application,
+            Environment environment,
+            BeanFactory beans) {
+        this.listeners = new ListenerSettings(environment);
+        this.validation = new EventValidation(beans);
         this.texts = texts;
         this.basePath = basePath;
         this.application = application;
@@ -81,12 +103,13 @@ public final class TopicMethods implements MethodKind<Topic> {
         if (name.isEmpty()) {
             throw new InvalidMethodException(method, Topic.class, "has an empty name (expected: the name of a topic)");
         }
+        String id = text(topic.id());
         Subscription settings = new Subscription(
                 text(topic.pubsub()),
                 name,
                 List.of(),
                 text(topic.deadLetterTopic()),
-                metadata(method, topic),
+                listeners.metadata(id.isEmpty() ? name : id, metadata(method, topic)),
                 topic.maxEvents() == 1 ? null : batches(topic),
                 Subscription.Type.PROGRAMMATIC);
         EventEndpoint endpoint = EventEndpoint.of(method, text(basePath));
@@ -112,7 +135,7 @@ public final class TopicMethods implements MethodKind<Topic> {
             problem = "gets the same events of the topic '" + added.settings().topic() + "' as " + other.method()
                     + " (expected: one method for each topic, or a different match for each)";
         } else if (!added.settings().equals(other.settings())) {
-            problem = "has another deadLetterTopic, other limits or metadata than " + other.method()
+            problem = "has another id or deadLetterTopic, other limits or metadata than " + other.method()
                     + " (expected: the same for all methods of the topic '"
                     + added.settings().topic() + "')";
         }
@@ -139,7 +162,17 @@ public final class TopicMethods implements MethodKind<Topic> {
             }
             metadata.put(parts[0].strip(), parts[1].strip());
         }
+        try {
+            DeliverySettings.check(metadata);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidMethodException(method, Topic.class, "has invalid metadata: " + e.getMessage());
+        }
         return metadata;
+    }
+
+    @Override
+    public void checkSettings() {
+        listeners.checkIds();
     }
 
     @Override
@@ -151,7 +184,13 @@ public final class TopicMethods implements MethodKind<Topic> {
             methods.forEach(each -> {
                 EventHandler handler = handler(each, runtime);
                 if (handler != null) {
-                    handlers.put(each.route().path(), handler);
+                    handlers.put(
+                            each.route().path(),
+                            validation.addTo(
+                                    handler,
+                                    each.method(),
+                                    each.endpoint() != null,
+                                    each.topic().maxEvents() > 1));
                 }
             });
             Subscriber first = methods.get(0);

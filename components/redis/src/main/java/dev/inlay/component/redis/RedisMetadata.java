@@ -10,6 +10,7 @@ import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.component.redis.RedisConnectionSettings.Timing;
 import dev.inlay.component.redis.RedisConnectionSettings.Tls;
 import dev.inlay.component.redis.RedisConnectionSettings.Topology;
+import dev.inlay.identity.Pem;
 import dev.inlay.time.Durations;
 import io.lettuce.core.SslOptions;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -18,6 +19,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,7 +175,8 @@ final class RedisMetadata {
         Consumer<SslContextBuilder> material = builder -> {};
         if (certificate != null && key != null) {
             material = checked(
-                    "clientCert' with 'clientKey", builder -> builder.keyManager(stream(certificate), stream(key)));
+                    "clientCert' with 'clientKey",
+                    builder -> builder.keyManager(Pem.privateKey(key), chain(certificate)));
         }
         String authority = metadata.find("caCert");
         if (authority != null) {
@@ -203,10 +206,19 @@ final class RedisMetadata {
         try {
             material.accept(SslContextBuilder.forClient());
         } catch (IllegalArgumentException e) {
-            throw new InvalidComponentException("metadata field '" + fields
-                    + "' cannot be read (expected: PEM text, an X.509 certificate and an unencrypted PKCS#8 key)");
+            throw new InvalidComponentException(
+                    "metadata field '" + fields
+                            + "' cannot be read (expected: PEM text, an X.509 certificate and an unencrypted key: PKCS#8, PKCS#1 or SEC1)");
         }
         return material;
+    }
+
+    private static List<X509Certificate> chain(String pem) {
+        List<X509Certificate> chain = Pem.certificates(pem);
+        if (chain.isEmpty()) {
+            throw new IllegalArgumentException("there is no certificate");
+        }
+        return chain;
     }
 
     private static InputStream stream(String pem) {

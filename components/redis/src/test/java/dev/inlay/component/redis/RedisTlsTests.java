@@ -3,17 +3,29 @@ package dev.inlay.component.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.inlay.identity.KeyAlgorithm;
+import dev.inlay.identity.Pem;
+import dev.inlay.identity.SpiffeId;
+import dev.inlay.identity.Svid;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreSet;
+import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.TestCertificate;
+import dev.inlay.time.TimeSource;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +39,8 @@ class RedisTlsTests {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final int TLS_PORT = FreePorts.find();
+    private static final TestAuthority CLIENTS = TestAuthority.create(
+            "clients", KeyAlgorithm.ECDSA, TimeSource.system().now().minusSeconds(60));
     private static @Nullable TestRedis redis;
     private static @Nullable TestCertificate server;
     private static @Nullable TestCertificate client;
@@ -39,7 +53,8 @@ class RedisTlsTests {
                 "tls-port " + TLS_PORT,
                 "tls-cert-file " + Files.writeString(folder.resolve("server.pem"), server().certificate()),
                 "tls-key-file " + Files.writeString(folder.resolve("server.key"), server().key()),
-                "tls-ca-cert-file " + Files.writeString(folder.resolve("client.pem"), client().authority()),
+                "tls-ca-cert-file "
+                        + Files.writeString(folder.resolve("client.pem"), client().authority() + CLIENTS.anchorsPem()),
                 "tls-auth-clients yes");
     }
 
@@ -55,6 +70,35 @@ class RedisTlsTests {
         run(store.set(new StoreSet("app||tls", StateValue.raw(new byte[] {'1'}))));
         assertThat(Objects.requireNonNull(redis).commands().hget("app||tls", "data"))
                 .isEqualTo("1");
+        run(store.close());
+    }
+
+    @Test
+    void an_rsa_key_can_be_in_pkcs1_format() throws IOException {
+        Svid svid = issue(KeyAlgorithm.RSA);
+        ASN1Encodable key = PrivateKeyInfo.getInstance(svid.key().getEncoded()).parsePrivateKey();
+        connect(svid, Pem.block("RSA PRIVATE KEY", key.toASN1Primitive().getEncoded()));
+    }
+
+    @Test
+    void an_elliptic_curve_key_can_be_in_sec1_format() throws IOException {
+        Svid svid = issue(KeyAlgorithm.ECDSA);
+        BigInteger secret = ((java.security.interfaces.ECPrivateKey) svid.key()).getS();
+        connect(
+                svid,
+                Pem.block(
+                        "EC PRIVATE KEY", new ECPrivateKey(256, secret, SECObjectIdentifiers.secp256r1).getEncoded()));
+    }
+
+    private static Svid issue(KeyAlgorithm algorithm) {
+        return CLIENTS.issue(new SpiffeId("clients", "default", "app"), algorithm, Duration.ofDays(1));
+    }
+
+    private static void connect(Svid svid, String key) {
+        StateStore store = store(
+                "127.0.0.1",
+                Map.of("caCert", server().authority(), "clientCert", Pem.of(svid.chain()), "clientKey", key));
+        run(store.init());
         run(store.close());
     }
 
@@ -78,8 +122,8 @@ class RedisTlsTests {
         Map<String, String> metadata = new HashMap<>(more);
         metadata.put("redisHost", host + ":" + TLS_PORT);
         metadata.put("enableTLS", "true");
-        metadata.put("clientCert", client().certificate());
-        metadata.put("clientKey", client().key());
+        metadata.putIfAbsent("clientCert", client().certificate());
+        metadata.putIfAbsent("clientKey", client().key());
         return TestRedis.store(metadata);
     }
 

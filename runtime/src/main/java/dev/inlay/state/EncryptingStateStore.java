@@ -43,6 +43,11 @@ class EncryptingStateStore implements StateStore {
     }
 
     @Override
+    public String colocatedKey(String key, String other) {
+        return store.colocatedKey(key, other);
+    }
+
+    @Override
     public int maxTransactionSize() {
         return store.maxTransactionSize();
     }

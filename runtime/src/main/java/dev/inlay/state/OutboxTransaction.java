@@ -25,7 +25,7 @@ record OutboxTransaction(List<StoreOperation> operations, Map<String, PublishReq
     private static final String CONTENT_TYPE = "contentType";
     private static final String JSON = "application/json";
 
-    static OutboxTransaction of(List<StoreOperation> requested, OutboxSettings outbox) {
+    static OutboxTransaction of(List<StoreOperation> requested, OutboxSettings outbox, StateStore store) {
         Map<String, StoreSet> projections = new HashMap<>();
         List<StoreOperation> operations = new ArrayList<>();
         for (StoreOperation operation : requested) {
@@ -38,7 +38,7 @@ record OutboxTransaction(List<StoreOperation> operations, Map<String, PublishReq
         Map<String, PublishRequest> events = new LinkedHashMap<>();
         for (StoreOperation operation : operations) {
             if (operation instanceof StoreSet set) {
-                String id = OutboxMarkers.newKey();
+                String id = store.colocatedKey(OutboxMarkers.newKey(), set.key());
                 StoreSet content = projections.getOrDefault(set.key(), set);
                 events.put(id, event(id, content, set.metadata(), outbox));
             }

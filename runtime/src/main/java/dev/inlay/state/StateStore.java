@@ -147,6 +147,17 @@ public interface StateStore extends Component {
     }
 
     /**
+     * A key that can be written in one transaction with another key. The outbox adds such keys to transactions. A store whose
+     * transactions cannot span partitions overrides this, and appends what selects the partition.
+     *
+     * @param key what the result begins with; by default, the result
+     * @param other a key of the transaction
+     */
+    default String colocatedKey(String key, String other) {
+        return key;
+    }
+
+    /**
      * Deletes every key that starts with this prefix and has no further {@code ||} after it. Returns the number of
      * deleted keys. Requires {@link StateFeature#DELETE_WITH_PREFIX}.
      */

@@ -230,7 +230,7 @@ final class StoreClient implements RawStateClient {
     /** The events are published once before the first attempt. */
     private Call<Void> withEvents(
             StateStore store, List<StoreOperation> operations, Outbox publisher, OutboxSettings events) {
-        OutboxTransaction transaction = OutboxTransaction.of(operations, events);
+        OutboxTransaction transaction = OutboxTransaction.of(operations, events, store);
         Call<Void> write = transaction(store, transaction.operations());
         Mono<Void> published = publisher.publish(transaction).cache();
         return new Call<>(() -> published.then(Mono.defer(write.attempt())), error -> {

@@ -150,6 +150,19 @@ class RedisBackedApplicationTests {
         actuator.get(200, "/health/inlay");
     }
 
+    @Test
+    void healthIsDownWhileRedisIsReadOnly() {
+        redis().commands().replicaof("127.0.0.1", FreePorts.find());
+        try {
+            actuator.get(503, "/health/inlay/statestore")
+                    .jsonPath("$.details.error")
+                    .value(error -> assertThat(String.valueOf(error)).contains("the server is a replica"));
+        } finally {
+            redis().commands().replicaofNoOne();
+        }
+        await("health").atMost(LIMIT).untilAsserted(() -> actuator.get(200, "/health/inlay/statestore"));
+    }
+
     private static EmbeddedRedis startRedis() throws Exception {
         return EmbeddedRedis.start(PORT, "requirepass " + PASSWORD);
     }

@@ -8,7 +8,6 @@ import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.cluster.SlotHash;
 import io.lettuce.core.output.IntegerOutput;
 import io.lettuce.core.output.ValueListOutput;
 import java.time.Duration;
@@ -74,12 +73,7 @@ final class ClusterJournal {
             return "{" + key + "}" + suffix;
         }
         // The brace would end the hash tag, so take a number with the same slot.
-        int slot = PlannedTransaction.slotOf(key);
-        int tag = 0;
-        while (SlotHash.getSlot(ascii(Integer.toString(tag))) != slot) {
-            tag++;
-        }
-        return "{" + tag + "}" + key + suffix;
+        return SlotKeys.tag(PlannedTransaction.slotOf(key)) + key + suffix;
     }
 
     /** @param expected values in the slot of the fence */

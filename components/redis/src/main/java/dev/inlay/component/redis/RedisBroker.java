@@ -72,7 +72,7 @@ final class RedisBroker implements MessageBroker {
 
     @Override
     public Mono<Void> ping() {
-        return Mono.defer(() -> link().ping()).onErrorMap(failures::ofBroker);
+        return Mono.defer(() -> link().probeWrites()).onErrorMap(failures::ofBroker);
     }
 
     @Override

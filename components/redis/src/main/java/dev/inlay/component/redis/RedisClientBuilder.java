@@ -129,6 +129,7 @@ final class RedisClientBuilder {
         configure(builder, settings);
         return builder.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
                         .enableAllAdaptiveRefreshTriggers()
+                        .adaptiveRefreshTriggersTimeout(TopologyRefresh.INTERVAL)
                         .enablePeriodicRefresh(TOPOLOGY_REFRESH)
                         .build())
                 .build();

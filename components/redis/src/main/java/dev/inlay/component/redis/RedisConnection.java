@@ -1,6 +1,7 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
+import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.RedisClient;
@@ -14,6 +15,7 @@ import io.lettuce.core.api.async.RedisServerAsyncCommands;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
+import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
@@ -44,7 +46,8 @@ import reactor.core.scheduler.Schedulers;
  * An open connection to a Redis server, cluster or Sentinel installation, with its client. All operations share it, and
  * replies arrive in the order of the commands. Results are emitted on the event loop of the connection.
  *
- * <p>Without connection, commands fail immediately. Lettuce reconnects automatically.
+ * <p>Without connection, commands fail immediately. Lettuce reconnects automatically. After a failover, {@link
+ * PrimaryTracker} or, in a cluster, {@link TopologyRefresh} leads it to the new primary.
  */
 final class RedisConnection {
 
@@ -59,14 +62,24 @@ final class RedisConnection {
     /** Lettuce uses its event loop until shortly after the shutdown of the client. */
     private static final long SHARED_QUIET_MILLIS = 100;
 
+    /** Never exists, so that a write to it has no effect. */
+    private static final String PROBED_KEY = "inlay:health";
+
     private final AbstractRedisClient client;
     private final StatefulConnection<String, byte[]> connection;
 
     /** Releases what was created for this connection. */
     private final Mono<Void> release;
 
+    /** Null unless this is a cluster. */
+    private final @Nullable TopologyRefresh topology;
+
     private RedisConnection(
-            AbstractRedisClient client, StatefulConnection<String, byte[]> connection, Mono<Void> release) {
+            AbstractRedisClient client,
+            StatefulConnection<String, byte[]> connection,
+            @Nullable TopologyRefresh topology,
+            Mono<Void> release) {
+        this.topology = topology;
         this.client = client;
         this.connection = connection;
         this.release = release;
@@ -109,19 +122,34 @@ final class RedisConnection {
             RedisConnectionSettings settings, @Nullable ClientResources shared, TimeSource time) {
         ClientResources resources = shared == null ? RedisClientBuilder.ownResources(settings, time) : shared;
         ClientResources owned = shared == null ? resources : null;
-        AbstractRedisClient client;
         if (settings.topology() instanceof Cluster) {
             RedisClusterClient cluster = RedisClusterClient.create(resources, RedisClientBuilder.clusterUris(settings));
             cluster.setOptions(RedisClientBuilder.clusterOptions(settings));
-            client = cluster;
-        } else {
-            RedisClient single = new DispatchingClient(resources);
-            single.setOptions(RedisClientBuilder.options(settings));
-            client = single;
+            TopologyRefresh topology = new TopologyRefresh(cluster, time.uncontrolled());
+            return opened(cluster, connect(cluster, settings), topology, shutDown(cluster, owned));
         }
-        Mono<Void> release = shutDown(client, owned);
-        return connect(client, settings)
-                .<RedisConnection>map(connection -> new RedisConnection(client, connection, release))
+        PrimaryTracker tracker =
+                new PrimaryTracker(resources.nettyCustomizer(), settings.address(), time.uncontrolled());
+        RedisClient single = new DispatchingClient(resources, tracker);
+        single.setOptions(RedisClientBuilder.options(settings));
+        if (settings.topology() instanceof Sentinel sentinel) {
+            SentinelWatch watch = new SentinelWatch(resources, settings, sentinel, tracker, time.uncontrolled());
+            return opened(
+                    single,
+                    watch.start().then(connect(single, settings).subscribeOn(Schedulers.boundedElastic())),
+                    null,
+                    Mono.defer(() -> shutDown(watch.stop(), null)).then(shutDown(single, owned)));
+        }
+        return opened(single, connect(single, settings), null, shutDown(single, owned));
+    }
+
+    private static Mono<RedisConnection> opened(
+            AbstractRedisClient client,
+            Mono<StatefulConnection<String, byte[]>> connecting,
+            @Nullable TopologyRefresh topology,
+            Mono<Void> release) {
+        return connecting
+                .<RedisConnection>map(connection -> new RedisConnection(client, connection, topology, release))
                 .onErrorResume(error -> release.then(Mono.error(error)))
                 .doOnCancel(release::subscribe);
     }
@@ -153,7 +181,7 @@ final class RedisConnection {
 
     /** Opens another connection with the same client. It must be closed before this one. */
     Mono<RedisConnection> openAnother(RedisConnectionSettings settings) {
-        return connect(client, settings).map(another -> new RedisConnection(client, another, Mono.empty()));
+        return connect(client, settings).map(another -> new RedisConnection(client, another, topology, Mono.empty()));
     }
 
     /** Creates a command without sending it. */
@@ -171,6 +199,7 @@ final class RedisConnection {
                 if (error == null) {
                     sink.success(value);
                 } else if (error != CANCELLED) {
+                    onFailure(error);
                     sink.error(error);
                 }
             });
@@ -184,19 +213,75 @@ final class RedisConnection {
                 .then();
     }
 
+    /** Completes if the server, or every primary of a cluster, accepts writes. */
+    Mono<Void> probeWrites() {
+        return ping().thenMany(Flux.defer(this::probedKeys))
+                .flatMap(key -> run(commands -> commands.persist(key))
+                        .onErrorComplete(error -> !RedisFailures.preventsWrites(error)))
+                .then();
+    }
+
+    private Flux<String> probedKeys() {
+        return connection instanceof StatefulRedisClusterConnection<String, byte[]> cluster
+                ? Flux.fromIterable(cluster.getPartitions())
+                        .filter(node -> !node.hasNoSlots())
+                        .map(node -> PROBED_KEY + SlotKeys.tag(node.getSlots().get(0)))
+                : Flux.just(PROBED_KEY);
+    }
+
+    /** A text that is the same for all keys with the same primary. */
+    String shardOf(String key) {
+        RedisClusterNode node = nodeOf(key);
+        return node == null ? "" : node.getNodeId();
+    }
+
+    /** The connection on which this one sends the commands for a key. It must not be closed. */
+    Mono<RedisConnection> primaryOf(String key) {
+        RedisClusterNode node = nodeOf(key);
+        return node != null && connection instanceof StatefulRedisClusterConnection<String, byte[]> cluster
+                ? Mono.fromCompletionStage(() -> cluster.getConnectionAsync(
+                                        node.getUri().getHost(), node.getUri().getPort())
+                                .copy())
+                        .map(direct -> new RedisConnection(client, direct, topology, Mono.empty()))
+                : Mono.just(this);
+    }
+
+    private @Nullable RedisClusterNode nodeOf(String key) {
+        return connection instanceof StatefulRedisClusterConnection<String, byte[]> cluster
+                ? cluster.getPartitions().getPartitionBySlot(PlannedTransaction.slotOf(key))
+                : null;
+    }
+
+    private void onFailure(Throwable error) {
+        if (topology != null) {
+            topology.onFailure(error);
+        }
+    }
+
+    private <T> Mono<T> observed(Mono<T> reply) {
+        return topology == null ? reply : reply.doOnError(this::onFailure);
+    }
+
     /** Sends several commands at once. */
     <T> void dispatch(List<AsyncCommand<String, byte[], T>> commands) {
+        if (topology != null) {
+            commands.forEach(command -> command.onComplete((reply, error) -> {
+                if (error != null) {
+                    onFailure(error);
+                }
+            }));
+        }
         connection.dispatch(commands);
     }
 
     /** Sends a command that Lettuce has a method for, on each subscription. */
     <T> Mono<T> call(Function<RedisClusterAsyncCommands<String, byte[]>, RedisFuture<T>> command) {
-        return Mono.fromCompletionStage(() -> command.apply(commands()));
+        return observed(Mono.fromCompletionStage(() -> command.apply(commands())));
     }
 
     /** The same without the reply. Reactor's {@code then()} would search the context of all subscribers for a hook that discards it. */
     Mono<Void> run(Function<RedisClusterAsyncCommands<String, byte[]>, ? extends RedisFuture<?>> command) {
-        return Mono.fromCompletionStage(() -> command.apply(commands()).thenAccept(reply -> {}));
+        return observed(Mono.fromCompletionStage(() -> command.apply(commands()).thenAccept(reply -> {})));
     }
 
     /** The commands that Lettuce has methods for. */

@@ -15,6 +15,9 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,20 @@ final class RedisFailures {
 
     /** Error replies of a server that will be available again later. */
     private static final List<String> TEMPORARY = List.of(
-            "LOADING", "BUSY", "READONLY", "MASTERDOWN", "CLUSTERDOWN", "TRYAGAIN", "MOVED", "ASK", "NOREPLICAS");
+            "LOADING",
+            "BUSY",
+            "READONLY",
+            "MASTERDOWN",
+            "CLUSTERDOWN",
+            "TRYAGAIN",
+            "MOVED",
+            "ASK",
+            "NOREPLICAS",
+            "UNBLOCKED");
+
+    /** Before version 7, Redis puts the position in a script before the reply of the command that has failed in it. */
+    private static final Pattern IN_SCRIPT =
+            Pattern.compile("^(?:ERR Error running script|@user_script).*?: -([A-Z]+ .*)");
 
     /** The first words of Lettuce's message for a command that it did not send. */
     private static final String NOT_CONNECTED = "Currently not connected";
@@ -92,12 +108,35 @@ final class RedisFailures {
                 code, component + " at " + address + ": the store is not open", null);
     }
 
-    private static boolean isTemporary(Throwable error) {
+    /** The error reply of the server; empty for other failures. */
+    private static String reply(Throwable error) {
+        if (!(error instanceof RedisCommandExecutionException)) {
+            return "";
+        }
+        String reply = String.valueOf(error.getMessage());
+        Matcher inScript = IN_SCRIPT.matcher(reply);
+        return inScript.find() ? inScript.group(1) : reply;
+    }
+
+    /** Whether the server has rejected a command because it is not a primary. */
+    static boolean isFromReplica(Throwable error) {
+        String reply = reply(error);
+        return reply.startsWith("READONLY") || reply.startsWith("MASTERDOWN");
+    }
+
+    /** Whether the failure of one write shows that the server accepts none, unlike a missing permission for its key. */
+    static boolean preventsWrites(Throwable error) {
+        return !(error instanceof RedisCommandExecutionException)
+                || isTemporary(error)
+                || reply(error).startsWith("MISCONF");
+    }
+
+    static boolean isTemporary(Throwable error) {
         if (error instanceof RedisCommandExecutionException) {
-            String reply = String.valueOf(error.getMessage());
-            return TEMPORARY.stream().anyMatch(reply::startsWith);
+            return TEMPORARY.stream().anyMatch(reply(error)::startsWith);
         }
         return error instanceof RedisException
+                || error instanceof RejectedExecutionException
                 || error instanceof IOException
                 || error instanceof CancellationException;
     }
@@ -105,6 +144,8 @@ final class RedisFailures {
     /** Whether the server rejected the command, or it was never sent. */
     private static boolean isWithoutEffect(Throwable error) {
         return error instanceof RedisCommandExecutionException
+                || error instanceof PrimaryTracker.PromotionException
+                || error instanceof RejectedExecutionException
                 || String.valueOf(error.getMessage()).startsWith(NOT_CONNECTED);
     }
 
@@ -139,6 +180,8 @@ final class RedisFailures {
                 return "no reply within the read timeout";
             } else if (text.startsWith("WRONGPASS") || text.contains("invalid password")) {
                 return "wrong user name or password";
+            } else if (isFromReplica(each)) {
+                return "the server is a replica: " + reply(each);
             } else if (text.startsWith("NOAUTH")) {
                 return "a password is required";
             } else if (each instanceof ClosedChannelException

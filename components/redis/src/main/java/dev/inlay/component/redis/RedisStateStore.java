@@ -20,7 +20,6 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.output.ByteArrayOutput;
-import io.lettuce.core.output.IntegerOutput;
 import io.lettuce.core.output.ValueListOutput;
 import io.lettuce.core.protocol.AsyncCommand;
 import io.lettuce.core.protocol.CommandArgs;
@@ -33,9 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Stores state in Redis, in the same form as Dapr: each key is a hash with the fields {@code data} and {@code version},
@@ -55,9 +56,6 @@ final class RedisStateStore implements StateStore {
     private static final byte[] VERSION = "version".getBytes(StandardCharsets.US_ASCII);
     private static final ProtocolKeyword JSON_GET = new Keyword("JSON.GET");
 
-    /** How long a write with strong consistency waits for the replicas, in milliseconds; as Dapr. */
-    private static final int REPLICATION_LIMIT_MILLIS = 1000;
-
     private final ComponentContext context;
     private final RedisConnectionSettings settings;
     private final @Nullable ClientResources shared;
@@ -65,6 +63,9 @@ final class RedisStateStore implements StateStore {
     private final RedisFailures failures;
 
     private volatile @Nullable Opened opened;
+
+    /** False while a store that was opened on a replica only reads, which is healthy. */
+    private volatile boolean needsPrimary;
 
     /** @param shared client resources that stay open; null to make some */
     RedisStateStore(ComponentContext context, RedisConnectionSettings settings, @Nullable ClientResources shared) {
@@ -79,37 +80,30 @@ final class RedisStateStore implements StateStore {
      * The connections in use.
      *
      * @param link the one that all share
-     * @param confirmed one for writes that wait for replicas, since a waiting connection holds up whoever shares it;
-     *     null where there is no replica to wait for
      */
-    private record Opened(
-            ServerProfile server,
-            RedisConnection link,
-            @Nullable RedisConnection confirmed) {
+    private record Opened(ServerProfile server, RedisConnection link, StrongWrites strong) {
 
         Mono<Void> close() {
-            return confirmed == null ? link.close() : confirmed.close().then(link.close());
+            return strong.close().then(link.close());
         }
     }
 
     @Override
     public Mono<Void> init() {
-        return RedisConnection.open(settings, shared, context.time())
+        // The scripts are read from files, which the event loop of the first write must not do.
+        return Mono.fromSupplier(LuaScript::values)
+                .subscribeOn(Schedulers.boundedElastic())
+                .then(RedisConnection.open(settings, shared, context.time()))
                 .flatMap(link -> link.ping()
                         .then(ServerProfile.read(link))
-                        .flatMap(server -> complete(server, link))
+                        .map(server -> new Opened(server, link, new StrongWrites(link, settings)))
                         .onErrorResume(error -> link.close().then(Mono.error(error))))
-                .doOnNext(complete -> opened = complete)
+                .doOnNext(complete -> {
+                    needsPrimary = isCluster() || !complete.server().isReplica();
+                    opened = complete;
+                })
                 .onErrorMap(failures::notConnected)
                 .then();
-    }
-
-    private Mono<Opened> complete(ServerProfile server, RedisConnection link) {
-        // In a cluster each node has its own replicas, and WAIT has no key that selects the node.
-        if (server.replicas() == 0 || isCluster()) {
-            return Mono.just(new Opened(server, link, null));
-        }
-        return link.openAnother(settings).map(confirmed -> new Opened(server, link, confirmed));
     }
 
     @Override
@@ -117,7 +111,8 @@ final class RedisStateStore implements StateStore {
         Opened open = opened;
         return open == null
                 ? Mono.error(failures.notOpen(CommonError.INTERNAL))
-                : open.link().ping().onErrorMap(error -> failures.of(CommonError.INTERNAL, error));
+                : (needsPrimary ? open.link().probeWrites() : open.link().ping())
+                        .onErrorMap(error -> failures.of(CommonError.INTERNAL, error));
     }
 
     @Override
@@ -242,7 +237,7 @@ final class RedisStateStore implements StateStore {
 
     @Override
     public Mono<Void> delete(StoreDelete request) {
-        return write(request, false, StateError.DELETE);
+        return write(request, isStrong(request), StateError.DELETE);
     }
 
     @Override
@@ -288,6 +283,12 @@ final class RedisStateStore implements StateStore {
                 .onErrorMap(error -> failures.of(code, error));
     }
 
+    /** In a cluster, a hash tag puts the key into the slot of the other one. */
+    @Override
+    public String colocatedKey(String key, String other) {
+        return isCluster() ? key + SlotKeys.tag(PlannedTransaction.slotOf(other)) : key;
+    }
+
     private Mono<String> version(PlannedWrite write) {
         Map<String, String> metadata = write.operation() instanceof StoreSet set
                 ? set.metadata()
@@ -319,12 +320,33 @@ final class RedisStateStore implements StateStore {
         } catch (StateStoreException e) {
             return Mono.error(e);
         }
-        RedisConnection confirmed = strong ? open.confirmed() : null;
-        Mono<Void> written = LuaScript.run(confirmed == null ? open.link() : confirmed, transaction);
-        Mono<Void> replicated = confirmed == null
-                ? written
-                : written.then(replicated(open, confirmed).onErrorMap(error -> failures.notConfirmed(code, error)));
-        return replicated.onErrorMap(error -> failures.of(code, error));
+        return execute(open, operations, strong, code, link -> LuaScript.run(link, transaction));
+    }
+
+    /** Sends the commands for these operations on the connection that their consistency needs. */
+    private Mono<Void> execute(
+            Opened open,
+            List<StoreOperation> operations,
+            boolean strong,
+            ErrorCode code,
+            Function<RedisConnection, Mono<Void>> commands) {
+        needsPrimary = true;
+        Mono<Void> written = strong
+                ? open.strong()
+                        .write(
+                                operations.stream().map(StoreOperation::key).toList(),
+                                operations.stream()
+                                        .mapToLong(RedisStateStore::sizeOf)
+                                        .sum(),
+                                commands,
+                                error -> failures.notConfirmed(code, error))
+                : commands.apply(open.link());
+        return written.onErrorMap(error -> failures.of(code, error));
+    }
+
+    private static long sizeOf(StoreOperation operation) {
+        return operation.key().length()
+                + (operation instanceof StoreSet set ? set.value().bytes().length : 0L);
     }
 
     private PlannedWrite plan(Opened open, StoreOperation operation) {
@@ -338,18 +360,6 @@ final class RedisStateStore implements StateStore {
         return PlannedWrite.delete(delete, isDocument(open, delete.metadata()));
     }
 
-    /** Waits until replicas have the earlier writes of this connection. A timeout is not a failure. */
-    private static Mono<Void> replicated(Opened open, RedisConnection confirmed) {
-        return confirmed
-                .send(() -> RedisConnection.command(
-                        CommandType.WAIT,
-                        new IntegerOutput<>(RedisConnection.CODEC),
-                        new CommandArgs<>(RedisConnection.CODEC)
-                                .add(open.server().replicas())
-                                .add(REPLICATION_LIMIT_MILLIS)))
-                .then();
-    }
-
     @Override
     public Mono<Void> bulk(List<StoreOperation> operations) {
         return Mono.defer(() -> {
@@ -357,12 +367,9 @@ final class RedisStateStore implements StateStore {
             if (open == null) {
                 return Mono.error(failures.notOpen(StateError.SAVE));
             }
-            RedisConnection confirmed =
-                    operations.stream().anyMatch(RedisStateStore::isStrong) ? open.confirmed() : null;
+            boolean strong = operations.stream().anyMatch(RedisStateStore::isStrong);
             Map<String, Throwable> failed = new ConcurrentHashMap<>();
-            return bulk(open, confirmed == null ? open.link() : confirmed, operations, failed)
-                    .then(confirmed == null ? Mono.<Void>empty() : replicated(open, confirmed))
-                    .onErrorMap(error -> failures.of(StateError.SAVE, error))
+            return execute(open, operations, strong, StateError.SAVE, link -> bulk(open, link, operations, failed))
                     .then(Mono.defer(
                             () -> failed.isEmpty() ? Mono.empty() : Mono.error(new BulkStateException(failed))));
         });
@@ -395,7 +402,9 @@ final class RedisStateStore implements StateStore {
     }
 
     private static boolean isStrong(StoreOperation operation) {
-        return operation instanceof StoreSet set && set.consistency() == Consistency.STRONG;
+        Consistency consistency =
+                operation instanceof StoreSet set ? set.consistency() : ((StoreDelete) operation).consistency();
+        return consistency == Consistency.STRONG;
     }
 
     private boolean isCluster() {

@@ -14,33 +14,39 @@ import reactor.core.publisher.Mono;
 /**
  * The features of a server when the store was opened.
  *
- * @param replicas the number of its replicas
+ * @param isReplica whether it replicates another server
  * @param json whether it supports RedisJSON
  */
-record ServerProfile(int replicas, boolean json) {
+record ServerProfile(boolean isReplica, boolean json) {
 
     private static final Pattern REPLICAS = Pattern.compile("^connected_slaves:(\\d+)", Pattern.MULTILINE);
 
     /** Reads the features. A user without the permission gets a profile without any; everything else works. */
     static Mono<ServerProfile> read(RedisConnection link) {
-        Mono<Integer> replicas = link.send(() -> RedisConnection.command(
-                        CommandType.INFO,
-                        new StatusOutput<>(RedisConnection.CODEC),
-                        new CommandArgs<>(RedisConnection.CODEC).add("replication")))
-                .map(ServerProfile::countReplicas)
-                .onErrorReturn(RedisCommandExecutionException.class, 0);
+        Mono<Boolean> isReplica = replication(link).map(info -> info.contains("role:slave"));
         Mono<Boolean> json = link.send(() -> RedisConnection.command(
                         CommandType.COMMAND,
                         new ArrayOutput<>(RedisConnection.CODEC),
                         new CommandArgs<>(RedisConnection.CODEC).add("INFO").add("JSON.GET")))
                 .map(ServerProfile::describesCommand)
                 .onErrorReturn(RedisCommandExecutionException.class, false);
-        return Mono.zip(replicas, json, ServerProfile::new);
+        return Mono.zip(isReplica, json, ServerProfile::new);
     }
 
-    private static int countReplicas(String info) {
-        Matcher matcher = REPLICAS.matcher(info);
-        return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
+    /** The number of replicas that are connected now; 0 for a user without the permission. */
+    static Mono<Integer> countReplicas(RedisConnection link) {
+        return replication(link).map(info -> {
+            Matcher matcher = REPLICAS.matcher(info);
+            return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
+        });
+    }
+
+    private static Mono<String> replication(RedisConnection link) {
+        return link.send(() -> RedisConnection.command(
+                        CommandType.INFO,
+                        new StatusOutput<>(RedisConnection.CODEC),
+                        new CommandArgs<>(RedisConnection.CODEC).add("replication")))
+                .onErrorReturn(RedisCommandExecutionException.class, "");
     }
 
     /** The reply has one element: the description of the command, or nothing if the server does not know it. */

@@ -8,15 +8,17 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
-import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,11 +28,14 @@ import reactor.core.publisher.Mono;
 /** The Redis broker keeps what every broker promises, on a real redis-server. */
 class RedisBrokerKitTests extends MessageBrokerKit {
 
-    private static @Nullable EmbeddedRedis redis;
+    private static @Nullable TestRedis redis;
+
+    private @Nullable TcpProxy proxy;
+    private @Nullable MovingAddress failover;
 
     @BeforeAll
     static void startServer() throws IOException {
-        redis = EmbeddedRedis.start();
+        redis = TestRedis.startWithStores();
     }
 
     @AfterAll
@@ -72,10 +77,27 @@ class RedisBrokerKitTests extends MessageBrokerKit {
         }
     }
 
+    @AfterEach
+    void closeProxy() throws IOException {
+        if (failover != null) {
+            failover.close();
+        }
+        if (proxy != null) {
+            proxy.close();
+        }
+    }
+
     @Override
-    protected MessageBroker createBroker() {
+    protected Failover plannedFailover() throws IOException {
+        failover = new MovingAddress(Objects.requireNonNull(redis), Objects.requireNonNull(proxy));
+        return failover;
+    }
+
+    @Override
+    protected MessageBroker createBroker() throws IOException {
+        proxy = TcpProxy.to(Objects.requireNonNull(redis).port());
         return TestManifest.of("pubsub.redis")
-                .with("redisHost", Objects.requireNonNull(redis).address())
+                .with("redisHost", "127.0.0.1:" + proxy.port())
                 .with(Map.of("processingTimeout", "300ms", "redeliverInterval", "100ms"))
                 .create(MessageBroker.class);
     }

@@ -5,8 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.app.AppHealth;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.RawStateClient;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;
@@ -16,6 +24,7 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +45,30 @@ import reactor.core.publisher.Mono;
 class RedisClusterTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private static final String OUTBOX = """
+            apiVersion: dapr.io/v1alpha1
+            kind: Component
+            metadata: {name: statestore}
+            spec:
+              type: state.redis
+              version: v1
+              metadata:
+              - {name: redisHost, value: "HOST"}
+              - {name: redisType, value: cluster}
+              - {name: outboxPublishPubsub, value: pubsub}
+              - {name: outboxPublishTopic, value: orders}
+            ---
+            apiVersion: dapr.io/v1alpha1
+            kind: Component
+            metadata: {name: pubsub}
+            spec:
+              type: pubsub.redis
+              version: v1
+              metadata:
+              - {name: redisHost, value: "HOST"}
+              - {name: redisType, value: cluster}
+            """;
 
     private static TestCluster cluster;
 
@@ -108,6 +141,35 @@ class RedisClusterTests {
         assertThat(catchThrowable(() -> run(store.transact(writes, List.of(new ExpectedValue("app||owner", null))))))
                 .isInstanceOf(StateStoreException.class)
                 .hasMessageContainingAll("app||{cart}items", "app||owner", "different slots", "hash tag");
+    }
+
+    @Test
+    void the_outbox_publishes_what_a_transaction_writes(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("components.yaml"), OUTBOX.replace("HOST", left().address()));
+        InlayRuntime runtime = InlayRuntimes.builder(
+                        RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(folder)))
+                .factories(List.of(new RedisStateStoreFactory(), new RedisBrokerFactory()))
+                .build();
+        try (BrokerClient client =
+                BrokerClient.open(left().address(), "redisType", "cluster").subscribe("orders")) {
+            run(runtime.start());
+            runtime.serve(request -> Mono.just(new InvokeResponse(404, MessageHeaders.empty(), MessageBody.empty())))
+                    .block(LIMIT);
+            run(runtime.startInbound(AppHealth.alwaysHealthy()));
+            RawStateClient state = runtime.client(RawStateClient.class);
+
+            run(state.transact(List.of(write("{cart}items"), write("{cart}total")), Map.of()));
+            run(state.transact(List.of(write("untagged")), Map.of()));
+
+            await("the events").atMost(LIMIT).until(() -> client.received.size() >= 3);
+            await("the end of their keys")
+                    .atMost(LIMIT)
+                    .until(() -> store.keysLike("outbox-%").blockFirst(LIMIT) == null);
+            assertThat(store.keysLike("shop||%").collectList().block(LIMIT))
+                    .containsExactlyInAnyOrder("shop||{cart}items", "shop||{cart}total", "shop||untagged");
+        } finally {
+            run(runtime.stop());
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.state.StateStore;
+import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -17,6 +18,7 @@ class RedisStateStoreKitTests extends StateStoreKit {
     private static @Nullable TestRedis redis;
 
     private @Nullable TcpProxy proxy;
+    private @Nullable MovingAddress failover;
 
     @BeforeAll
     static void startServer() throws IOException {
@@ -30,6 +32,9 @@ class RedisStateStoreKitTests extends StateStoreKit {
 
     @AfterEach
     void closeProxy() throws IOException {
+        if (failover != null) {
+            failover.close();
+        }
         if (proxy != null) {
             proxy.close();
         }
@@ -50,6 +55,12 @@ class RedisStateStoreKitTests extends StateStoreKit {
     @Override
     protected Runnable connectionCut() {
         return Objects.requireNonNull(proxy)::cut;
+    }
+
+    @Override
+    protected Failover plannedFailover() throws IOException {
+        failover = new MovingAddress(redis(), Objects.requireNonNull(proxy));
+        return failover;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.inlay.component.redis;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.FreePorts;
 import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A Redis Cluster of two nodes, each with half of the slots. */
 record TestCluster(TestRedis left, TestRedis right) implements AutoCloseable {
@@ -38,6 +40,24 @@ record TestCluster(TestRedis left, TestRedis right) implements AutoCloseable {
             port = FreePorts.find();
         }
         return TestRedis.startWithStores(port, "cluster-enabled yes", "cluster-config-file " + configuration);
+    }
+
+    /** Adds a replica of a node, and waits until both primaries know it as such. */
+    TestRedis startReplica(TestRedis primary, Path folder) throws IOException {
+        TestRedis replica = startNode(folder.resolve("replica.conf"));
+        primary.replicateInMemory();
+        replica.replicateInMemory();
+        replica.commands().clusterMeet("127.0.0.1", left.port());
+        replica.commands().clusterMeet("127.0.0.1", right.port());
+        String id = primary.commands().clusterMyId();
+        await("the replica to know its primary")
+                .atMost(Calls.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> replica.commands().clusterReplicate(id).equals("OK"));
+        primary.awaitReplication(replica);
+        await("the primaries to know the replica").atMost(Calls.TIMEOUT).until(() -> Stream.of(left, right)
+                .allMatch(node -> node.commands().clusterNodes().contains("slave " + id)));
+        return replica;
     }
 
     TestRedis nodeOf(String key) {

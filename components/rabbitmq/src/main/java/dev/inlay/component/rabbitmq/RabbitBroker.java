@@ -152,14 +152,6 @@ final class RabbitBroker implements MessageBroker {
         });
     }
 
-    @Override
-    public Mono<Void> createGroup(SubscribeRequest subscription) {
-        return consuming.call(() -> {
-            topology.declareQueue(plan(subscription));
-            return null;
-        });
-    }
-
     /** Without those that are being handled, whose number RabbitMQ does not tell. */
     @Override
     public Mono<Long> countWaiting(String topic, String group) {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -19,10 +21,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Mono;
 
 /**
  * A member of a consumer group. Its thread fetches messages and commits what is done; the handler works elsewhere, so a slow one
@@ -208,9 +210,16 @@ final class KafkaSubscription implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
         Map<TopicPartition, PartitionWork> revoked = release(partitions);
-        Mono.when(revoked.values().stream().map(PartitionWork::whenIdle).toList())
-                .timeout(HANDOVER_LIMIT, Mono.empty(), time.scheduler())
-                .block();
+        CountDownLatch idle = new CountDownLatch(revoked.size());
+        revoked.values().forEach(work -> work.whenIdle(idle::countDown));
+        try {
+            // The client hands the partitions over when this method returns.
+            if (!idle.await(HANDOVER_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.debug("Partitions of {} are released while their handlers are at work", topic);
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
         commitNow(revoked);
     }
 

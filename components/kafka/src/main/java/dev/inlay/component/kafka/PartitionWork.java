@@ -147,9 +147,9 @@ final class PartitionWork {
         engine.resume();
     }
 
-    /** Completes when the handler is not at work. */
-    Mono<Void> whenIdle() {
-        return engine.whenIdle();
+    /** Runs the action when the handler is not at work. */
+    void whenIdle(Runnable action) {
+        engine.whenIdle().doOnTerminate(action).subscribe();
     }
 
     /** Ends the work, and cancels what the handler has not finished. */

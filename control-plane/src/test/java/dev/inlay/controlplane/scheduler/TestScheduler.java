@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.function.IntConsumer;
 import reactor.netty.resources.LoopResources;
 
 /** Starts a scheduler in this process. */
@@ -20,13 +21,25 @@ final class TestScheduler {
 
     /** Returns when it answers calls. */
     static SchedulerServer start(int port, String databaseUrl, LoopResources loops, TimeSource time) {
+        return start("only", port, databaseUrl, new Readiness(time), code -> {}, loops, time);
+    }
+
+    /** The same for a replica whose readiness and exit code matter. */
+    static SchedulerServer start(
+            String id,
+            int port,
+            String databaseUrl,
+            Readiness readiness,
+            IntConsumer exit,
+            LoopResources loops,
+            TimeSource time) {
         InetSocketAddress listen = new InetSocketAddress("127.0.0.1", port);
         SchedulerServer scheduler = new SchedulerServer(
-                new SchedulerOptions("only", listen, "127.0.0.1:" + port, false, false, databaseUrl, new Properties()),
+                new SchedulerOptions(id, listen, "127.0.0.1:" + port, false, false, databaseUrl, new Properties()),
                 null,
                 null,
-                new Readiness(time),
-                new ProcessExit(LogOutput.to(OutputStream.nullOutputStream(), time), code -> {}),
+                readiness,
+                new ProcessExit(LogOutput.to(OutputStream.nullOutputStream(), time), exit::accept),
                 new SchedulerMetrics(new ProgramMetrics()),
                 loops,
                 time);

@@ -4,6 +4,7 @@ import dev.inlay.controlplane.process.Readiness;
 import dev.inlay.controlplane.scheduler.delivery.TriggerLoop;
 import dev.inlay.controlplane.scheduler.store.JobStore;
 import dev.inlay.controlplane.scheduler.store.Replica;
+import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
 
     private final JobStore store;
     private final TriggerLoop triggers;
@@ -67,8 +69,15 @@ public final class Membership {
     public void start() {
         renewals.update(Flux.interval(Duration.ZERO, PERIOD, time.scheduler())
                 .onBackpressureDrop()
-                .concatMap(tick -> renew().onErrorResume(this::fail), 1)
+                .concatMap(tick -> renew().or(reportSilence()).onErrorResume(this::fail), 1)
                 .subscribe());
+    }
+
+    /** Never ends. A server that has vanished, or a pooler that waits for one, lets a renewal fail only much later. */
+    private Mono<Void> reportSilence() {
+        return Mono.delay(MAX_SILENCE, time.scheduler())
+                .doOnNext(late -> condition.notMet("no response for " + Durations.format(MAX_SILENCE)))
+                .then(Mono.never());
     }
 
     /** Host and port of all replicas, now and after each change. */
@@ -92,6 +101,10 @@ public final class Membership {
     }
 
     private Mono<Void> update(Replica current, List<Replica> registered) {
+        if (store.mayHaveLostWrites()) {
+            LOG.warn("The database has failed over or restarted: the jobs of this replica are claimed again");
+            return registerAgain();
+        }
         condition.met();
         Optional<Replica> own =
                 registered.stream().filter(each -> each.id().equals(id)).findFirst();

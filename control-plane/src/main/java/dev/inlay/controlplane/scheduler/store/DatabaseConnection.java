@@ -1,10 +1,12 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.jni.internal.SqliteLibrary;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that is opened when it is needed, and again after a failure. Blocking; for one thread at a time. */
@@ -14,6 +16,7 @@ final class DatabaseConnection implements AutoCloseable {
 
     private final String url;
     private final Properties properties;
+    private final AtomicBoolean isRetired = new AtomicBoolean();
     private @Nullable Statements open;
 
     DatabaseConnection(String url, Properties properties) {
@@ -27,14 +30,25 @@ final class DatabaseConnection implements AutoCloseable {
         T run(Statements database) throws SQLException;
     }
 
+    /** Lets the next work connect again. Can be called on any thread. */
+    void retire() {
+        isRetired.set(true);
+    }
+
     private Statements open() throws SQLException {
+        if (isRetired.getAndSet(false)) {
+            close();
+        }
         Statements current = open;
         if (current == null) {
             Dialect dialect = Dialect.of(url);
             if (dialect == Dialect.SQLITE) {
                 SqliteLibrary.load();
             }
-            current = new Statements(DriverManager.getConnection(url, properties));
+            current = new Statements(
+                    dialect == Dialect.SQLITE
+                            ? DriverManager.getConnection(url, properties)
+                            : PostgresConnections.open(url, properties));
             open = current;
             try {
                 // With each connection, so that no statement reaches tables of another version.
@@ -75,7 +89,11 @@ final class DatabaseConnection implements AutoCloseable {
             commit(current.connection());
             return result;
         } catch (SQLException | RuntimeException | Error e) {
-            rollBack(current.connection());
+            if (isReadOnly(e)) {
+                close();
+            } else {
+                rollBack(current.connection());
+            }
             throw e;
         }
     }
@@ -88,7 +106,16 @@ final class DatabaseConnection implements AutoCloseable {
         }
     }
 
+    /** Such a connection is valid, but the primary is elsewhere now. */
+    private static boolean isReadOnly(Throwable error) {
+        return error instanceof SQLException sql && PostgresProbes.READ_ONLY.equals(sql.getSQLState());
+    }
+
     private SQLException failedCommit(SQLException error) {
+        if (isReadOnly(error)) {
+            close();
+            return error;
+        }
         closeIfBroken();
         return isBroken() ? new LostCommitException(error) : error;
     }

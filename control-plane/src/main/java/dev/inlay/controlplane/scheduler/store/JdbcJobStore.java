@@ -5,6 +5,7 @@ import dev.inlay.controlplane.scheduler.job.Micros;
 import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.time.BlockingThreads;
 import java.sql.PreparedStatement;
@@ -76,6 +77,11 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
     private final ReplicaTable replicas;
     private final FailedTriggerStore failed;
 
+    /** The run of the database server at the registration. */
+    private volatile String joinedServer = "";
+
+    private volatile boolean hasOtherServer;
+
     /**
      * Creates the store without connecting it.
      *
@@ -102,12 +108,41 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
 
     @Override
     public Mono<Replica> join(String id, String address) {
-        return writes.transaction(database -> replicas.join(database, id, address));
+        return writes.transaction(database -> {
+            joinedServer = writableServer(database);
+            if (isShared()) {
+                // They may still read from a former primary, where the claimed jobs are missing.
+                loadConnection.retire();
+                readConnection.retire();
+            }
+            hasOtherServer = false;
+            return replicas.join(database, id, address);
+        });
     }
 
     @Override
     public Mono<List<Replica>> renew() {
-        return writes.transaction(replicas::renew);
+        return writes.transaction(database -> {
+            if (!writableServer(database).equals(joinedServer)) {
+                hasOtherServer = true;
+            }
+            return replicas.renew(database);
+        });
+    }
+
+    /** Fails on a read-only server, which a single replica without due jobs would not notice: it writes nothing. */
+    private String writableServer(Statements database) throws SQLException {
+        if (dialect == Dialect.SQLITE) {
+            return "";
+        }
+        PostgresConnections.checkWritable(database.connection());
+        return database.query(PostgresProbes.SERVER_RUN, none -> {}, row -> row.getString(1))
+                .get(0);
+    }
+
+    @Override
+    public boolean mayHaveLostWrites() {
+        return hasOtherServer;
     }
 
     @Override

@@ -33,6 +33,14 @@ public interface JobStore {
     Mono<List<Replica>> renew();
 
     /**
+     * Whether a renewal has found that the database failed over or restarted since this replica joined. Its registration and the results
+     * of its last triggers may be missing then, which only another {@link #join} repairs.
+     */
+    default boolean mayHaveLostWrites() {
+        return false;
+    }
+
+    /**
      * Removes a replica that has not renewed its registration, and returns its triggers.
      *
      * @param replica its last known state: one that has been renewed since is not removed

@@ -1,33 +1,42 @@
 package dev.inlay.brokers;
 
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.postgres.PostgresPair;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
 
 class PostgresBrokerKitTests extends MessageBrokerKit {
 
-    private static PostgresServer server;
-    private static String url;
+    private static PostgresPair servers;
 
     @BeforeAll
-    static void startServer() throws IOException, SQLException {
-        server = PostgresServer.start();
-        url = server.url(server.createDatabase());
+    static void startServers(@TempDir Path folder) throws IOException, SQLException {
+        servers = PostgresServer.startPair(folder);
     }
 
     @AfterAll
-    static void stopServer() throws IOException {
-        server.close();
+    static void stopServers() throws IOException {
+        servers.close();
+    }
+
+    @Override
+    protected Failover plannedFailover() {
+        return servers;
     }
 
     @Override
     protected MessageBroker createBroker() {
         return TestManifest.of("pubsub.postgresql")
-                .with("connectionString", url)
+                .with(
+                        "connectionString",
+                        "postgres://postgres@127.0.0.1:" + servers.address().port() + "/postgres")
                 .create(MessageBroker.class);
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.brokers;
 
+import dev.inlay.testkit.postgres.PostgresPair;
 import dev.inlay.testkit.process.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -39,7 +40,16 @@ public final class PostgresServer implements AutoCloseable {
         return new PostgresServer();
     }
 
+    /** Starts a primary and a standby with their data in this folder. */
+    static PostgresPair startPair(Path folder) throws IOException, SQLException {
+        return new PostgresPair(folder, PostgresServer::startProcesses);
+    }
+
     private EmbeddedPostgres startProcesses() throws IOException {
+        return startProcesses(data, port);
+    }
+
+    private static EmbeddedPostgres startProcesses(Path data, int port) throws IOException {
         return EmbeddedPostgres.builder()
                 .setPort(port)
                 .setDataDirectory(data)

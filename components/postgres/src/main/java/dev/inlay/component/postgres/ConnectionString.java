@@ -71,8 +71,12 @@ final class ConnectionString {
 
     private static void put(Map<String, String> settings, String name, @Nullable String value) {
         if (value != null && !value.isEmpty()) {
-            // A plus is a plus here, and not a space as in forms.
-            settings.put(canonical(name), URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
+            try {
+                // A plus is a plus here, and not a space as in forms.
+                settings.put(canonical(name), URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
+            } catch (IllegalArgumentException quotesTheValue) {
+                throw invalid();
+            }
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.time.TimeSource;
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
-import io.r2dbc.postgresql.PostgresqlConnectionFactory;
 import io.r2dbc.postgresql.api.Notification;
 import io.r2dbc.postgresql.api.PostgresqlConnection;
 import io.r2dbc.spi.Connection;
@@ -13,19 +13,32 @@ import io.r2dbc.spi.Statement;
 import io.r2dbc.spi.Wrapped;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 
-/** The connections to a database. All calls fail with {@link DatabaseException}. */
+/**
+ * The connections to a database. When one of them shows that the server is gone or has become read-only, all are replaced: the others lead
+ * to the same server. All calls fail with {@link DatabaseException}.
+ */
 final class Database {
 
-    private static final Duration LISTEN_CHECK = Duration.ofSeconds(10);
+    private static final Duration LISTEN_CHECK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** For work that has certainly had no effect. */
+    private static final int MAX_RETRIES = 2;
 
     private final Settings settings;
-    private final PostgresqlConnectionFactory connections;
-    private final ConnectionPool pool;
+    private final Connector connector;
+    private final String begin;
+    private final AtomicReference<ConnectionPool> pool;
+    private volatile boolean isClosed;
 
     /**
      * How to use the database.
@@ -33,20 +46,48 @@ final class Database {
      * @param address its address for messages
      * @param maxIdleTime after this time unused connections are closed
      * @param timeout the limit for a statement
+     * @param ofTransactions the server's settings for each transaction behind a pooler
      */
-    record Settings(String address, int maxConnections, Duration maxIdleTime, Duration timeout, TimeSource time) {}
+    record Settings(
+            String address,
+            int maxConnections,
+            Duration maxIdleTime,
+            Duration timeout,
+            Map<String, String> ofTransactions,
+            TimeSource time) {}
 
     /** Connects when there is something to do. */
-    Database(PostgresqlConnectionFactory connections, Settings settings) {
-        this.connections = connections;
+    Database(Connector connector, Settings settings) {
+        this.connector = connector;
         this.settings = settings;
-        this.pool = new ConnectionPool(ConnectionPoolConfiguration.builder(connections)
+        this.begin =
+                "begin isolation level read committed; " + ServerSettings.statement(settings.ofTransactions(), true);
+        this.pool = new AtomicReference<>(newPool());
+    }
+
+    private ConnectionPool newPool() {
+        return new ConnectionPool(ConnectionPoolConfiguration.builder(connector)
                 .initialSize(0)
                 .maxSize(settings.maxConnections())
                 .maxIdleTime(settings.maxIdleTime())
-                // So many can have been closed since they were used last.
-                .acquireRetry(settings.maxConnections())
+                .acquireRetry(0)
                 .build());
+    }
+
+    /** Statements in progress can finish; their connections are closed afterwards. */
+    private void replace(ConnectionPool failed) {
+        if (isClosed || !failed.equals(pool.get())) {
+            return;
+        }
+        ConnectionPool next = newPool();
+        dispose(pool.compareAndSet(failed, next) ? failed : next);
+        if (isClosed) {
+            dispose(next);
+        }
+    }
+
+    private static void dispose(ConnectionPool unused) {
+        unused.disposeLater().onErrorComplete().subscribe();
     }
 
     String address() {
@@ -63,16 +104,60 @@ final class Database {
         return inConnection(connection -> execute(bind.apply(connection.createStatement(sql))));
     }
 
-    /** Does something in one connection. */
+    /** Fails unless the server accepts writes. */
+    Mono<Void> ping() {
+        return inConnection(Connector::checkWritable);
+    }
+
+    /** Does something in one connection. It is repeated in another one if the server refuses it as read-only. */
     <T> Mono<T> inConnection(Function<Connection, Mono<T>> work) {
-        return Mono.usingWhen(
-                        pool.create(),
-                        work,
-                        Connection::close,
-                        (connection, error) -> connection.close(),
-                        Database::closeForGood)
-                .timeout(settings.timeout(), settings.time().scheduler())
-                .onErrorMap(error -> DatabaseException.of(settings.address(), error));
+        return Mono.defer(() -> {
+            AtomicReference<ConnectionPool> used = new AtomicReference<>(pool.get());
+            AtomicBoolean hasBegun = new AtomicBoolean();
+            Mono<T> attempt = Mono.usingWhen(
+                    Mono.defer(() -> {
+                        hasBegun.set(false);
+                        return used.updateAndGet(last -> pool.get()).create();
+                    }),
+                    connection -> {
+                        hasBegun.set(true);
+                        return connector.isPooled() ? inTransaction(connection, work) : work.apply(connection);
+                    },
+                    Connection::close,
+                    (connection, error) -> connection.close(),
+                    Database::closeForGood);
+            return attempt.retryWhen(Retry.max(MAX_RETRIES)
+                            // Unless it comes from the connector, a failure before the work is of a closed connection
+                            // or pool.
+                            .filter(error -> hasBegun.get()
+                                    ? failure(error).has(PostgresProbes.READ_ONLY)
+                                    : !(error instanceof DatabaseException))
+                            .doBeforeRetry(retry -> replace(used.get()))
+                            .onRetryExhaustedThrow((spec, retry) -> retry.failure()))
+                    .timeout(settings.timeout(), settings.time().scheduler())
+                    .onErrorMap(this::failure)
+                    .doOnError(DatabaseException.class, error -> {
+                        if (hasBegun.get() && error.isUnavailable()) {
+                            replace(used.get());
+                        }
+                    });
+        });
+    }
+
+    private DatabaseException failure(Throwable error) {
+        return DatabaseException.of(settings.address(), error);
+    }
+
+    /** Settings of the session would be missing in the next transaction, and would reach the pooler's other clients. */
+    private <T> Mono<T> inTransaction(Connection connection, Function<Connection, Mono<T>> work) {
+        return execute(connection.createStatement(begin))
+                .then(Mono.defer(() -> work.apply(connection)))
+                .singleOptional()
+                .delayUntil(result -> execute(connection.createStatement("commit")))
+                .<T>flatMap(Mono::justOrEmpty)
+                .onErrorResume(error -> Mono.defer(() -> execute(connection.createStatement("rollback")))
+                        .onErrorComplete()
+                        .then(Mono.error(error)));
     }
 
     /**
@@ -97,30 +182,44 @@ final class Database {
     }
 
     /**
-     * Listens to a channel in a connection of its own.
+     * Listens to a channel in a connection of its own. A pooler would give the notifications to whichever client has the session next, so
+     * behind one there is an empty notification at short intervals instead.
      *
-     * @return the notifications; ends with the connection
+     * @return the notifications; ends with the connection, and when the server becomes read-only
      */
     Flux<String> listen(String channel, Runnable whenListening) {
-        return Flux.usingWhen(
-                connections.create(),
-                connection -> execute(connection.createStatement("listen " + channel))
-                        .doOnSuccess(done -> whenListening.run())
-                        .thenMany(connection.getNotifications().takeUntilOther(lossOf(connection)))
-                        .mapNotNull(Notification::getParameter),
+        Flux<String> notifications = Flux.usingWhen(
+                Mono.defer(() -> connector.isPooled() ? Mono.empty() : connector.create()),
+                connection -> connector.isPooled() ? Flux.empty() : listen(connection, channel, whenListening),
                 PostgresqlConnection::close);
+        Flux<String> polls = Flux.interval(POLL_INTERVAL, settings.time().scheduler())
+                .onBackpressureDrop()
+                .map(tick -> "");
+        return notifications.concatWith(Flux.defer(() -> connector.isPooled() ? polls : Flux.empty()));
     }
 
-    /** Fails when the server has vanished: a connection that only waits would not notice it for hours. */
+    private Flux<String> listen(PostgresqlConnection connection, String channel, Runnable whenListening) {
+        return execute(connection.createStatement("listen " + channel))
+                .timeout(settings.timeout(), settings.time().scheduler())
+                .doOnSuccess(done -> whenListening.run())
+                .thenMany(connection.getNotifications().takeUntilOther(lossOf(connection)))
+                .mapNotNull(Notification::getParameter)
+                .doOnError(error -> replace(pool.get()));
+    }
+
+    /** Fails when the server has vanished or was demoted: a connection that only waits would not notice it for hours. */
     private Mono<Void> lossOf(Connection connection) {
         return Mono.delay(LISTEN_CHECK, settings.time().scheduler())
-                .then(Mono.defer(() -> execute(connection.createStatement("select 1"))))
+                .then(Connector.checkWritable(connection))
                 .timeout(LISTEN_CHECK.plus(settings.timeout()), settings.time().scheduler())
                 .repeat()
                 .then();
     }
 
     Mono<Void> close() {
-        return pool.disposeLater();
+        return Mono.defer(() -> {
+            isClosed = true;
+            return pool.get().disposeLater();
+        });
     }
 }

@@ -6,8 +6,14 @@ import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.PostgresProbes;
 import io.r2dbc.spi.R2dbcException;
+import io.r2dbc.spi.R2dbcTransientResourceException;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /** PostgreSQL could not do something. The message names the database and the cause. */
 @InternalApi
@@ -17,6 +23,8 @@ public final class DatabaseException extends InlayException implements Permanent
     static final String NO_RIGHT = "42501";
 
     static final String NOT_UNIQUE = "23505";
+
+    private static final String CONNECTION_FAILURE = "08006";
 
     private final String code;
 
@@ -32,7 +40,31 @@ public final class DatabaseException extends InlayException implements Permanent
         String state = cause instanceof R2dbcException sql ? sql.getSqlState() : null;
         Throwable root = ErrorMessages.rootCause(cause);
         String reason = root instanceof ConnectException ? "connection refused" : ErrorMessages.of(root);
-        return new DatabaseException(state == null ? "" : state, "PostgreSQL at " + address + ": " + reason, cause);
+        if (state == null) {
+            state = root instanceof TimeoutException || root instanceof IOException ? CONNECTION_FAILURE : "";
+        }
+        return new DatabaseException(state, "PostgreSQL at " + address + ": " + reason, cause);
+    }
+
+    /** The failures of all hosts as one. */
+    static DatabaseException ofAll(List<DatabaseException> failures) {
+        DatabaseException first = failures.get(0);
+        return failures.size() == 1
+                ? first
+                : new DatabaseException(
+                        CONNECTION_FAILURE,
+                        failures.stream().map(Throwable::getMessage).collect(Collectors.joining("; ")),
+                        first);
+    }
+
+    /** What the driver would report for a write to a read-only server. */
+    static R2dbcException readOnly() {
+        return new R2dbcTransientResourceException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
+    }
+
+    /** Whether the server is unreachable, is starting or stopping, or is read-only, as during a failover. */
+    boolean isUnavailable() {
+        return code.startsWith("08") || code.startsWith("57P") || has(PostgresProbes.READ_ONLY);
     }
 
     /** The same with an advice. */

@@ -25,10 +25,14 @@ record MessageStatements(
         String peek,
         String expire) {
 
-    /** The rows with these groups, numbers and attempts. */
+    /**
+     * The rows with these groups, numbers, attempts and digests. A standby that was promoted without the last commits gives their numbers
+     * to new messages, which must not be settled in their place.
+     */
     private static final String OF_ROWS = """
             where group_id = any($1::integer[]) and id = any($2::bigint[])
-            and attempts = ($3::integer[])[array_position($2, id)]""";
+            and attempts = ($3::integer[])[array_position($2, id)]
+            and ('x' || encode(substr(sha256(data), 1, 8), 'hex'))::bit(64)::bigint = ($4::bigint[])[array_position($2, id)]""";
 
     private static final String GROUP = """
             insert into :groups (topic, name) values ($1, $2)
@@ -108,7 +112,7 @@ record MessageStatements(
     private static final String DELETE = "delete from :messages " + OF_ROWS;
 
     private static final String POSTPONE =
-            "update :messages set due_at = now() + ($4::float8[])[array_position($2, id)] * interval '1 second' "
+            "update :messages set due_at = now() + ($5::float8[])[array_position($2, id)] * interval '1 second' "
                     + OF_ROWS;
 
     private static final String OF_GROUP = """

@@ -9,7 +9,10 @@ import dev.inlay.pubsub.BrokerMessage;
 import io.r2dbc.spi.Readable;
 import io.r2dbc.spi.Statement;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,14 +84,25 @@ final class MessageTable {
                                 .bind(3, ThreadLocalRandom.current().nextInt())
                                 .bind(4, messages)
                                 .bind(5, bytes),
-                        row -> new TakenRow(
-                                get(row, 0, Long.class),
-                                get(row, 2, Integer.class),
-                                new Entry(get(row, 1, Long.class), get(row, 3, Boolean.class), message(topic, row, 4))))
+                        row -> new TakenRow(get(row, 0, Long.class), get(row, 2, Integer.class), entry(topic, row)))
                 // Two members want the same lane at the same time. This happens only if its messages were committed in
                 // another order.
                 .retryWhen(Retry.max(MAX_COLLISIONS).filter(MessageTable::isCollision))
                 .map(rows -> runs(group, rows));
+    }
+
+    private Entry entry(String topic, Readable row) {
+        BrokerMessage message = message(topic, row, 4);
+        return new Entry(get(row, 1, Long.class), get(row, 3, Boolean.class), message, digest(message.data()));
+    }
+
+    private static long digest(byte[] data) {
+        try {
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(data))
+                    .getLong();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
     }
 
     private record TakenRow(long first, int attempts, Entry entry) {}
@@ -119,19 +133,20 @@ final class MessageTable {
         Mono<Void> postpone = later.isEmpty()
                 ? Mono.empty()
                 : database.execute(
-                        sql.postpone(), row -> bind(row, later).bind(3, column(later, Row::pause, Double[]::new)));
+                        sql.postpone(), row -> bind(row, later).bind(4, column(later, Row::pause, Double[]::new)));
         // After a collision they can be taken earlier, or when their leases end.
         return delete.then(postpone.onErrorResume(MessageTable::isCollision, error -> Mono.empty()));
     }
 
     /** A message, which is only changed if its number of attempts is still the same. */
-    private record Row(int group, long id, int attempts, double pause) {
+    private record Row(int group, long id, int attempts, long digest, double pause) {
 
         static Row of(Settlement settlement, int index) {
             Run run = settlement.run();
             Duration pause = settlement.nextAfter();
+            Entry entry = run.entries().get(index);
             return new Row(
-                    run.group(), run.entries().get(index).id(), run.attempt(index), pause == null ? 0 : seconds(pause));
+                    run.group(), entry.id(), run.attempt(index), entry.digest(), pause == null ? 0 : seconds(pause));
         }
     }
 
@@ -139,7 +154,8 @@ final class MessageTable {
         return statement
                 .bind(0, column(rows, Row::group, Integer[]::new))
                 .bind(1, column(rows, Row::id, Long[]::new))
-                .bind(2, column(rows, Row::attempts, Integer[]::new));
+                .bind(2, column(rows, Row::attempts, Integer[]::new))
+                .bind(3, column(rows, Row::digest, Long[]::new));
     }
 
     Mono<Long> count(String topic, String group) {

@@ -10,6 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -24,13 +27,15 @@ import reactor.util.retry.Retry;
  */
 final class PostgresBroker implements MessageBroker {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresBroker.class);
+
     /** The bytes that are written at a time. */
     private static final int MAX_BATCH = 4 << 20;
 
     private static final long MAX_SETTLED_IDS = 500;
 
     private static final Duration FIRST_RECONNECT = Duration.ofMillis(200);
-    private static final Duration MAX_RECONNECT = Duration.ofSeconds(10);
+    private static final Duration MAX_RECONNECT = Duration.ofSeconds(1);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
     private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(1);
 
@@ -45,6 +50,7 @@ final class PostgresBroker implements MessageBroker {
     private final Batcher<Settlement> settlements;
 
     private final Set<GroupReader> readers = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isInterrupted = new AtomicBoolean();
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Disposable.Swap background = Disposables.swap();
 
@@ -135,6 +141,7 @@ final class PostgresBroker implements MessageBroker {
     @Override
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
         return table.group(request.topic(), groupOrOwn(request.group()))
+                .doOnNext(group -> isInterrupted.set(false))
                 .flatMap(group -> Mono.using(
                         () -> {
                             GroupReader reader = new GroupReader(table, settlements, timing, group, request, handler);
@@ -143,7 +150,23 @@ final class PostgresBroker implements MessageBroker {
                         },
                         reader -> reader.read(request.stop()),
                         readers::remove))
+                .retryWhen(whileUnavailable(request))
                 .takeUntilOther(closing.asMono());
+    }
+
+    /** The runtime would subscribe again, too, but after a failover its backoff has grown to many seconds. */
+    private Retry whileUnavailable(SubscribeRequest request) {
+        return Retry.from(signals -> signals.map(Retry.RetrySignal::failure).concatMap(failure -> {
+            if (!(failure instanceof DatabaseException known && known.isUnavailable())) {
+                return Mono.error(failure);
+            }
+            if (!isInterrupted.getAndSet(true)) {
+                LOG.warn("Subscriptions are interrupted until the database is available: {}", failure.getMessage());
+            }
+            return Mono.delay(MAX_RECONNECT, timing.time().scheduler())
+                    .takeUntilOther(request.stop())
+                    .switchIfEmpty(Mono.error(failure));
+        }));
     }
 
     @Override
@@ -167,7 +190,7 @@ final class PostgresBroker implements MessageBroker {
 
     @Override
     public Mono<Void> ping() {
-        return database.execute("select 1", statement -> statement);
+        return database.ping();
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import io.r2dbc.postgresql.PostgresqlConnectionFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 /** Creates {@code pubsub.postgresql}: publish/subscribe for teams that have PostgreSQL and no broker. Dapr has no such type. */
 public final class PostgresBrokerFactory implements ComponentFactory {
 
-    private static final int MAX_CONNECTIONS = 8;
     private static final int CONCURRENCY = 10;
 
     /**
@@ -58,14 +56,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
                     + "' (expected: letters, digits and underscores, and before them a schema, as shop.inlay_)");
         }
         PostgresMetadata connection = PostgresMetadata.of(metadata);
-        Database database = new Database(
-                new PostgresqlConnectionFactory(connection.configuration(PLANS)),
-                new Database.Settings(
-                        connection.address(),
-                        Math.max(2, metadata.number("maxConns", MAX_CONNECTIONS)),
-                        metadata.duration("connectionMaxIdleTime", Duration.ofMinutes(5)),
-                        connection.timeout(),
-                        context.time()));
+        Database database = connection.database(PLANS, context.time());
         String group = metadata.find("consumerID");
         return new PostgresBroker(
                 database,

@@ -3,25 +3,24 @@ package dev.inlay.component.postgres;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import io.r2dbc.postgresql.MultiHostConnectionStrategy.TargetServerType;
+import dev.inlay.time.Durations;
+import dev.inlay.time.TimeSource;
 import io.r2dbc.postgresql.PostgresqlConnectionConfiguration;
-import io.r2dbc.postgresql.client.SSLMode;
+import io.r2dbc.postgresql.PostgresqlConnectionFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
  * The connection fields that all of Dapr's PostgreSQL components have. Each replaces the same setting of the connection string.
  *
  * @param settings by their names in libpq
- * @param timeout for connecting
- * @param isCaching whether statements are prepared once for each connection
+ * @param metadata the fields
  */
-record PostgresMetadata(Map<String, String> settings, Duration timeout, boolean isCaching) {
+record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata) {
 
     private static final Map<String, String> LIBPQ_NAMES = Map.of(
             "host", "host",
@@ -32,19 +31,7 @@ record PostgresMetadata(Map<String, String> settings, Duration timeout, boolean 
             "password", "password",
             "sslRootCert", "sslrootcert");
 
-    /** Settings that are not for the server, and have no equal in this driver. */
-    private static final Set<String> IGNORED = Set.of(
-            "default_query_exec_mode",
-            "statement_cache_capacity",
-            "description_cache_capacity",
-            "target_session_attrs",
-            "sslnegotiation",
-            "sslsni",
-            "krbsrvname",
-            "krbspn",
-            "passfile",
-            "service",
-            "servicefile");
+    private static final int MAX_CONNECTIONS = 8;
 
     static List<MetadataField> fields() {
         return List.of(
@@ -60,7 +47,9 @@ record PostgresMetadata(Map<String, String> settings, Duration timeout, boolean 
                 MetadataField.number("maxConns"),
                 MetadataField.duration("connectionMaxIdleTime"),
                 MetadataField.string("queryExecMode")
-                        .oneOf("cache_statement", "cache_describe", "describe_exec", "exec", "simple_protocol"));
+                        .oneOf("cache_statement", "cache_describe", "describe_exec", "exec", "simple_protocol"),
+                MetadataField.bool("useAzureAD"),
+                MetadataField.bool("useAWSIAM"));
     }
 
     /** @throws InvalidComponentException if there is no server, or if the connection string cannot be read */
@@ -68,6 +57,10 @@ record PostgresMetadata(Map<String, String> settings, Duration timeout, boolean 
         String connectionString = metadata.find("connectionString");
         Map<String, String> settings =
                 new HashMap<>(connectionString == null ? Map.of() : ConnectionString.parse(connectionString));
+        String hostAddress = settings.getOrDefault("hostaddr", "");
+        if (!hostAddress.isEmpty()) {
+            settings.put("host", hostAddress);
+        }
         LIBPQ_NAMES.forEach((field, name) -> {
             String value = metadata.find(field);
             if (value != null && !(field.equals("host") && metadata.find("hostaddr") != null)) {
@@ -78,11 +71,15 @@ record PostgresMetadata(Map<String, String> settings, Duration timeout, boolean 
             throw new InvalidComponentException("metadata field 'connectionString' is missing (expected:"
                     + " postgres://<user>:<password>@<host>:5432/<database>, or the field 'host')");
         }
-        String mode = metadata.find("queryExecMode");
-        return new PostgresMetadata(
-                settings,
-                metadata.duration("timeout", Duration.ofSeconds(20)),
-                mode == null || mode.startsWith("cache"));
+        for (String flag : List.of("useAzureAD", "useAWSIAM")) {
+            if (metadata.flag(flag) && !settings.containsKey("password")) {
+                throw new InvalidComponentException(
+                        "metadata field '" + flag
+                                + "' is true, but logging in with an access token is not supported (expected: false, and user with password)");
+            }
+        }
+        ConnectionParameters.check(settings);
+        return new PostgresMetadata(settings, metadata);
     }
 
     /** As {@code host:port/database}. */
@@ -98,73 +95,90 @@ record PostgresMetadata(Map<String, String> settings, Duration timeout, boolean 
     }
 
     /**
-     * The configuration of the driver.
+     * The database, which is not connected yet.
      *
-     * @param options settings of the server for these connections
+     * @param own settings of the server that the component needs for its statements
      * @throws InvalidComponentException if a setting has no valid value
      */
-    PostgresqlConnectionConfiguration configuration(Map<String, String> options) {
-        Map<String, String> rest = new HashMap<>(settings);
-        rest.keySet().removeIf(name -> IGNORED.contains(name) || name.startsWith("pool_"));
-        PostgresqlConnectionConfiguration.Builder builder = PostgresqlConnectionConfiguration.builder();
+    Database database(Map<String, String> own, TimeSource time) {
+        ServerSettings ofUser = ServerSettings.of(ConnectionParameters.ofTheServer(settings));
+        Map<String, String> ofTransactions = new HashMap<>(ofUser.settable());
+        ofTransactions.putAll(own);
         try {
-            addHosts(builder, rest);
-            addTls(builder, rest);
-            rest.remove("user");
-            String seconds = rest.remove("connect_timeout");
-            builder.username(user())
-                    .password(rest.remove("password"))
-                    .database(rest.remove("dbname"))
-                    .applicationName(or(rest.remove("application_name"), "inlay"))
-                    .connectTimeout(seconds == null ? timeout : Duration.ofSeconds(Long.parseLong(seconds)))
-                    .preparedStatementCacheQueries(isCaching ? -1 : 0)
-                    .codecRegistrar((connection, allocator, registry) ->
-                            Mono.fromRunnable(() -> registry.addFirst(new ByteArraysCodec(allocator))))
-                    .tcpKeepAlive(true);
+            int maxConnections = Integer.parseInt(settings.getOrDefault("pool_max_conns", "" + MAX_CONNECTIONS));
+            Duration maxIdleTime = Durations.parse(settings.getOrDefault("pool_max_conn_idle_time", "5m"));
+            return new Database(
+                    new Connector(hosts(ofUser), own, connectTimeout(), time),
+                    new Database.Settings(
+                            address(),
+                            Math.max(2, metadata.number("maxConns", maxConnections)),
+                            metadata.duration("connectionMaxIdleTime", maxIdleTime),
+                            timeout(),
+                            ofTransactions,
+                            time));
         } catch (IllegalArgumentException e) {
             throw new InvalidComponentException(
                     "the connection to PostgreSQL has an invalid setting: " + e.getMessage());
         }
-        // What is left are settings of the server, as search_path.
-        rest.putAll(options);
-        return builder.options(rest).build();
     }
 
-    private static void addHosts(PostgresqlConnectionConfiguration.Builder builder, Map<String, String> rest) {
-        String[] hosts = or(rest.remove("host"), "").split(",");
-        String[] ports = or(rest.remove("port"), "").split(",");
-        for (int i = 0; i < hosts.length; i++) {
-            String text = ports[Math.min(i, ports.length - 1)];
-            int port = text.isEmpty() ? 5432 : Integer.parseInt(text.strip());
-            if (hosts[i].startsWith("/")) {
-                builder.socket(hosts[i] + "/.s.PGSQL." + port);
-            } else if (hosts.length == 1) {
-                builder.host(hosts[i]).port(port);
-            } else {
-                builder.addHost(hosts[i], port).targetServerType(TargetServerType.PRIMARY);
+    private Duration timeout() {
+        return metadata.duration("timeout", Duration.ofSeconds(20));
+    }
+
+    private Duration connectTimeout() {
+        long seconds = Long.parseLong(settings.getOrDefault("connect_timeout", "0"));
+        return seconds > 0 ? Duration.ofSeconds(seconds) : timeout();
+    }
+
+    /** Whether statements are prepared once for each connection. */
+    private boolean isCaching() {
+        String field = metadata.find("queryExecMode");
+        String mode = field == null ? settings.getOrDefault("default_query_exec_mode", "cache_statement") : field;
+        return mode.equals("cache_statement") && !"0".equals(settings.get("statement_cache_capacity"));
+    }
+
+    private List<Connector.Host> hosts(ServerSettings ofUser) {
+        String[] names = settings.getOrDefault("host", "").split(",", -1);
+        String[] ports = settings.getOrDefault("port", "").split(",", -1);
+        List<Connector.Host> hosts = new ArrayList<>();
+        for (int i = 0; i < names.length; i++) {
+            String name = names[i].strip();
+            String text = ports[Math.min(i, ports.length - 1)].strip();
+            int port = text.isEmpty() ? 5432 : Integer.parseInt(text);
+            if (!name.isEmpty()) {
+                hosts.add(new Connector.Host(
+                        names.length == 1 ? address() : name + ":" + port + "/" + settings.getOrDefault("dbname", ""),
+                        factory(name, port, ConnectionParameters.ofTheServer(settings), isCaching()),
+                        factory(name, port, ofUser.startup(), false)));
             }
         }
+        if (hosts.isEmpty()) {
+            throw new IllegalArgumentException("the host is empty");
+        }
+        return hosts;
     }
 
-    private static void addTls(PostgresqlConnectionConfiguration.Builder builder, Map<String, String> rest) {
-        SSLMode mode = SSLMode.fromValue(or(rest.remove("sslmode"), "prefer"));
-        String root = rest.remove("sslrootcert");
-        String certificate = rest.remove("sslcert");
-        String key = rest.remove("sslkey");
-        String password = rest.remove("sslpassword");
-        if (mode == SSLMode.DISABLE) {
-            return;
+    private PostgresqlConnectionFactory factory(String host, int port, Map<String, String> startup, boolean isCaching) {
+        PostgresqlConnectionConfiguration.Builder builder = PostgresqlConnectionConfiguration.builder();
+        if (host.startsWith("/")) {
+            builder.socket(host + "/.s.PGSQL." + port);
+        } else {
+            builder.host(host).port(port);
         }
-        builder.sslMode(mode);
-        if (root != null) {
-            builder.sslRootCert(root);
-        }
-        if (certificate != null && key != null) {
-            builder.sslCert(certificate).sslKey(key).sslPassword(password);
-        }
-    }
-
-    private static String or(@Nullable String value, String otherwise) {
-        return value == null ? otherwise : value;
+        ConnectionParameters.addTls(builder, settings);
+        return new PostgresqlConnectionFactory(builder.username(user())
+                .password(settings.get("password"))
+                .database(settings.get("dbname"))
+                .applicationName(settings.getOrDefault(
+                        "application_name", settings.getOrDefault("fallback_application_name", "inlay")))
+                .connectTimeout(connectTimeout())
+                .preparedStatementCacheQueries(isCaching ? -1 : 0)
+                .codecRegistrar((connection, allocator, registry) ->
+                        Mono.fromRunnable(() -> registry.addFirst(new ByteArraysCodec(allocator))))
+                .tcpKeepAlive(!"0".equals(settings.get("keepalives")))
+                .loopResources(StartupFilter.LOOPS)
+                .options(startup)
+                .build());
     }
 }

@@ -13,8 +13,11 @@ import java.util.Map;
  */
 record Run(int group, int attempt, List<Entry> entries) {
 
-    /** @param isExpired whether its time to live has passed */
-    record Entry(long id, boolean isExpired, BrokerMessage message) {
+    /**
+     * @param isExpired whether its time to live has passed
+     * @param digest of its data when it was taken
+     */
+    record Entry(long id, boolean isExpired, BrokerMessage message, long digest) {
 
         long size() {
             long size = message.data().length;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
+import io.r2dbc.postgresql.client.SSLMode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,11 +43,50 @@ class PostgresBrokerFactoryTests {
         "connectionString, postgres://db?connect_timeout=soon",
         "connectionString, port=5432",
         "sslRootCert, /no/such/file",
+        "connectionString, postgres://db?sslrootcert=system&sslmode=require",
+        "connectionString, postgres://db?ssl_min_protocol_version=SSLv3",
+        "connectionString, postgres://user:100%@db",
+        "useAzureAD, true",
+        "useAWSIAM, true",
     })
     void settings_that_cannot_work_are_refused_before_the_start(String field, String value) {
         assertThatThrownBy(() -> address(
                         field.equals("connectionString") ? Map.of(field, value) : Map.of("host", "db", field, value)))
                 .isInstanceOf(InvalidComponentException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "channel_binding, require, sslmode=verify-full",
+        "gssencmode, require, sslmode=verify-full",
+        "require_auth, scram-sha-256, sslmode=verify-full",
+        "sslcrl, revoked.pem, short lifetime",
+        "sslcertmode, require, sslcert",
+    })
+    void a_protection_that_the_driver_lacks_is_refused_with_a_cure(String parameter, String value, String cure) {
+        assertThatThrownBy(() -> address(Map.of("connectionString", "host=db " + parameter + "=" + value)))
+                .isInstanceOf(InvalidComponentException.class)
+                .hasMessageContainingAll(parameter, cure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "host=db, PREFER",
+        "requiressl=1, REQUIRE",
+        "ssl=true, REQUIRE",
+        "sslmode=require, REQUIRE",
+        "sslmode=require sslrootcert=ca.pem, VERIFY_CA",
+        "sslrootcert=system, VERIFY_FULL",
+    })
+    void tls_is_as_strict_as_in_libpq(String parameters, SSLMode expected) {
+        assertThat(ConnectionParameters.sslMode(ConnectionString.parse(parameters)))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void several_hosts_need_no_ports() {
+        assertThat(address(Map.of("connectionString", "postgres://one,two/orders")))
+                .startsWith("one,two");
     }
 
     private static String address(Map<String, String> fields) {

@@ -123,8 +123,8 @@ final class Database {
                         hasBegun.set(true);
                         return connector.isPooled() ? inTransaction(connection, work) : work.apply(connection);
                     },
-                    Connection::close,
-                    (connection, error) -> connection.close(),
+                    Database::release,
+                    (connection, error) -> release(connection),
                     Database::closeForGood);
             return attempt.retryWhen(Retry.max(MAX_RETRIES)
                             // Unless it comes from the connector, a failure before the work is of a closed connection
@@ -142,6 +142,11 @@ final class Database {
                         }
                     });
         });
+    }
+
+    /** The outcome of the work stands even if the connection breaks now. */
+    private static Mono<Void> release(Connection pooled) {
+        return Mono.from(pooled.close()).onErrorComplete();
     }
 
     private DatabaseException failure(Throwable error) {
@@ -168,7 +173,7 @@ final class Database {
         Mono<Void> end = pooled instanceof Wrapped<?> wrapper && wrapper.unwrap() instanceof Connection connection
                 ? Mono.from(connection.close()).onErrorComplete()
                 : Mono.empty();
-        return end.then(Mono.from(pooled.close()));
+        return end.then(release(pooled));
     }
 
     static <T> Mono<List<T>> rows(Statement statement, Function<Readable, T> read) {
@@ -219,7 +224,8 @@ final class Database {
     Mono<Void> close() {
         return Mono.defer(() -> {
             isClosed = true;
-            return pool.get().disposeLater();
+            // A connection that breaks at this moment is closed, too.
+            return pool.get().disposeLater().onErrorComplete();
         });
     }
 }

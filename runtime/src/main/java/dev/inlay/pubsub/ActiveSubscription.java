@@ -29,7 +29,9 @@ final class ActiveSubscription implements InternalSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveSubscription.class);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+
+    /** Short enough for events to flow within 5 seconds after a failover. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
 
     /** Dapr's limit for calls in progress when a subscription stops. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);

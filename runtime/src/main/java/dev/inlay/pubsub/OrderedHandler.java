@@ -20,7 +20,10 @@ import reactor.util.retry.Retry;
  * Messages without key go to the handler at once.
  *
  * <p>To be called in the order of the messages. Thread-safe otherwise.
+ *
+ * @deprecated stays for brokers that were compiled against it. It has no limit, and the built-in brokers use the delivery engine.
  */
+@Deprecated
 @InternalApi
 public final class OrderedHandler implements MessageHandler {
 

@@ -25,6 +25,7 @@ class ActiveSubscriptionTests implements BrokerUnderTest {
     private final List<String> topics = new ArrayList<>();
     private final List<Runnable> listeners = new ArrayList<>();
     private boolean exists;
+    private boolean isDown;
 
     @SuppressWarnings("NullAway") // Subscriptions do not need the access to other applications.
     private ActiveSubscription subscription() {
@@ -56,6 +57,22 @@ class ActiveSubscriptionTests implements BrokerUnderTest {
         assertThat(listeners).isEmpty();
     }
 
+    @Test
+    void aSubscriptionIsBackWithinThreeSecondsAfterALongOutage() {
+        ActiveSubscription subscription = subscription();
+        subscription.start();
+        exists = true;
+        isDown = true;
+        clock.advanceTimeBy(Duration.ofMinutes(5));
+
+        for (int round = 0; round < 10; round++) {
+            topics.clear();
+            clock.advanceTimeBy(Duration.ofSeconds(3));
+            assertThat(topics).isNotEmpty();
+        }
+        subscription.cancel();
+    }
+
     /** As when a client closes its stream while the runtime shuts down. */
     @Test
     void whoWaitsForTheLastDeliveriesDoesNotWaitForCancelledOnes() {
@@ -78,7 +95,7 @@ class ActiveSubscriptionTests implements BrokerUnderTest {
     @Override
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
         topics.add(request.topic());
-        return Mono.never();
+        return isDown ? Mono.error(new IllegalStateException("connection refused")) : Mono.never();
     }
 
     @Override

@@ -12,6 +12,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
+@SuppressWarnings("deprecation")
 class OrderedHandlerTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();

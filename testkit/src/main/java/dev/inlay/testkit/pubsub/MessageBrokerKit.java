@@ -18,6 +18,7 @@ import dev.inlay.testkit.component.FailoverCheck;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,6 +87,11 @@ public abstract class MessageBrokerKit implements ComponentRules {
 
     /** Whether the broker follows the {@code deliveryConcurrency} of a subscription. */
     protected boolean limitsConcurrency() {
+        return false;
+    }
+
+    /** Whether the broker follows the {@code deliveryWindowBytes} of a subscription, also when many messages fail or wait for one. */
+    protected boolean limitsBytes() {
         return false;
     }
 
@@ -291,6 +297,26 @@ public abstract class MessageBrokerKit implements ComponentRules {
                 .subscribe(done -> {}, error -> {}));
 
         eventually(() -> assertThat(batches).hasValueGreaterThanOrEqualTo(3));
+    }
+
+    @Test
+    void a_subscription_holds_no_more_bytes_than_its_window() {
+        assumeTrue(limitsBytes(), "the broker has its own window");
+        await(broker().createGroup(topic, "large"));
+        publishAll(10, number -> keyed("x".repeat(40_000), ""));
+        Queue<MonoSink<Void>> running = new ConcurrentLinkedQueue<>();
+        SubscribeRequest request =
+                new SubscribeRequest(topic, "large", Map.of("deliveryWindowBytes", "100000"), 1, Mono.never());
+
+        subscriptions.add(broker().subscribe(request, message -> Mono.create(running::add))
+                .subscribe(done -> {}, error -> {}));
+
+        for (int finished = 0; finished < 10; finished++) {
+            eventually(() -> assertThat(running).isNotEmpty());
+            // The third one exceeds the window, and a retry may be fetched beside it.
+            assertThat(running).hasSizeLessThanOrEqualTo(4);
+            running.remove().success();
+        }
     }
 
     @Test
@@ -505,7 +531,12 @@ public abstract class MessageBrokerKit implements ComponentRules {
     }
 
     private SubscribeRequest quickRetries() {
-        Map<String, String> metadata = Map.of("redeliveryInitialInterval", "200ms", "redeliveryMaxInterval", "200ms");
+        Map<String, String> metadata =
+                new HashMap<>(Map.of("redeliveryInitialInterval", "200ms", "redeliveryMaxInterval", "200ms"));
+        if (limitsBytes()) {
+            // Too small for the messages that fail or wait.
+            metadata.put("deliveryWindowBytes", "50000");
+        }
         return new SubscribeRequest(topic, "retries", metadata, 1, Mono.never());
     }
 

@@ -46,6 +46,11 @@ class PostgresBrokerKitTests extends MessageBrokerKit {
     }
 
     @Override
+    protected boolean limitsBytes() {
+        return true;
+    }
+
+    @Override
     protected boolean fillsBatches() {
         return true;
     }

@@ -35,6 +35,9 @@ final class KeyBacklogs {
     /** What is assumed for a backlog in memory, besides its key. */
     private static final int OVERHEAD = 320;
 
+    /** Enough for about 100,000 keys. The events of further ones wait in the engine. */
+    private static final long MAX_BYTES = 32L << 20;
+
     private final StreamConsumer consumer;
     private final DeliveryEngine<StreamEvent> engine;
     private final DeliverySettings settings;
@@ -95,7 +98,7 @@ final class KeyBacklogs {
 
     /** Whether the key has a backlog, or there is memory for another one. */
     synchronized boolean accepts(String key) {
-        return bytes < settings.maxBytes() || backlogs.containsKey(key);
+        return bytes < MAX_BYTES || backlogs.containsKey(key);
     }
 
     /** Gives events to the engine, or puts them on the shelves of their keys. */

@@ -108,6 +108,11 @@ class RedisBrokerKitTests extends MessageBrokerKit {
     }
 
     @Override
+    protected boolean limitsBytes() {
+        return true;
+    }
+
+    @Override
     protected boolean fillsBatches() {
         return true;
     }

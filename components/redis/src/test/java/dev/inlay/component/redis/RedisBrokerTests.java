@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -236,6 +237,61 @@ class RedisBrokerTests {
         }
         assertThat(received).containsExactlyElementsOf(numbers(total));
         assertThat(redis().commands().xinfoConsumers(topic, BrokerClient.GROUP)).isEmpty();
+    }
+
+    @Test
+    void the_backlog_of_a_failing_key_waits_in_redis_and_the_next_active_instance_continues_it_in_order() {
+        String[] single = {"singleActiveConsumer", "true", "queueDepth", "5", "processingTimeout", "1h"};
+        try (BrokerClient first = BrokerClient.open(redis().address(), single);
+                BrokerClient second = BrokerClient.open(redis().address(), single)) {
+            first.subscribe(topic, RedisBrokerTests::failingWithKey);
+            numbers(100).forEach(this::publishWithKey);
+            publish("no key");
+            eventually(() -> assertThat(first.received).containsExactly("no key"));
+            assertThat(redis().commands()
+                            .xpending(topic, BrokerClient.GROUP)
+                            .getConsumerMessageCount()
+                            .keySet())
+                    .as("the shelf of the key")
+                    .anyMatch(consumer -> consumer.contains("/"));
+
+            first.stop();
+            eventually(() -> assertThat(first.hasStopped()).isTrue());
+            second.subscribe(topic);
+
+            eventually(() -> assertThat(second.received).containsExactlyElementsOf(numbers(100)));
+            eventually(() -> assertThat(pending()).isZero());
+        }
+    }
+
+    @Test
+    void a_key_catches_up_in_order_although_connections_are_cut() throws IOException {
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        try (TcpProxy proxy = TcpProxy.to(redis().port());
+                BrokerClient client =
+                        BrokerClient.open("127.0.0.1:" + proxy.port(), "queueDepth", "5", "processingTimeout", "1h")) {
+            client.subscribe(topic, message -> isBroken.get() ? failingWithKey(message) : Mono.empty());
+            numbers(200).forEach(this::publishWithKey);
+            publish("no key");
+            eventually(() -> assertThat(client.received).containsExactly("no key"));
+            client.received.clear();
+
+            isBroken.set(false);
+            eventually(() -> assertThat(client.received).isNotEmpty());
+            proxy.cut();
+            numbers(300).subList(200, 300).forEach(this::publishWithKey);
+
+            eventually(() -> assertThat(client.received).containsExactlyElementsOf(numbers(300)));
+            eventually(() -> assertThat(pending()).isZero());
+        }
+    }
+
+    private static Mono<Void> failingWithKey(BrokerMessage message) {
+        return message.key() == null ? Mono.empty() : Mono.error(new IllegalStateException("not now"));
+    }
+
+    private void publishWithKey(String text) {
+        redis().commands().xadd(topic, "data", text, "metadata", "{\"partitionKey\":\"ann\"}");
     }
 
     /** Publishes messages that a consumer has got when it crashes. */

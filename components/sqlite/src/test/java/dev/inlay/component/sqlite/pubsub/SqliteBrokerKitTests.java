@@ -25,6 +25,11 @@ class SqliteBrokerKitTests extends MessageBrokerKit {
     }
 
     @Override
+    protected boolean limitsBytes() {
+        return true;
+    }
+
+    @Override
     protected boolean fillsBatches() {
         return true;
     }

@@ -5,6 +5,7 @@ import static dev.inlay.testkit.component.Calls.await;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -26,16 +27,18 @@ import java.util.Map;
 import reactor.core.publisher.Mono;
 
 /** An application that drops all events. It never subscribes at the broker, so its consumer groups do not exist. */
-final class RejectingApplication implements AutoCloseable {
+@InternalApi
+public final class RejectingApplication implements AutoCloseable {
 
-    static final String PUBSUB = "pubsub";
+    /** The name of its broker. */
+    public static final String PUBSUB = "pubsub";
 
     private static final String TYPE = "pubsub.under-test";
 
     private final InlayRuntime runtime;
 
     /** @param broker is initialized and closed here */
-    RejectingApplication(MessageBroker broker, String deadLetterTopic, List<String> topics) {
+    public RejectingApplication(MessageBroker broker, String deadLetterTopic, List<String> topics) {
         runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
                 .factories(List.of(new Factory(broker)))
                 .component(ComponentManifest.of(PUBSUB, TYPE, "v1", Map.of(), ResourceSource.of("the kit")))
@@ -60,7 +63,8 @@ final class RejectingApplication implements AutoCloseable {
         await(runtime.client(TopicRegistry.class).direct().publish(PUBSUB, topic, id, options));
     }
 
-    RawTopicClient deadLetters() {
+    /** The client for its dead letters. */
+    public RawTopicClient deadLetters() {
         return runtime.client(RawTopicClient.class);
     }
 

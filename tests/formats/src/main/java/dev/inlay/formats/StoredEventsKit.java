@@ -1,5 +1,6 @@
 package dev.inlay.formats;
 
+import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,16 +8,20 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.pubsub.RejectingApplication;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -72,6 +77,31 @@ public abstract class StoredEventsKit {
             assertEvent(orders, "taken", Map.of());
             assertEvent(orders, "waiting", Map.of("ttlInSeconds", "172800"));
             assertEvent(dead, "dead", Map.of(Subscription.DEAD_LETTER_REASON, "the application responded with DROP"));
+        } finally {
+            broker.close().block(LIMIT);
+        }
+    }
+
+    @Test
+    final void aDeadLetterOfTheReleaseBelongsToTheSubscriptionOfItsTopic() throws Exception {
+        TestManifest manifest = load().with("consumerID", "shop").at(StoppedClock.at("2026-11-02T09:00:00Z"));
+        MessageBroker broker = open(manifest);
+        try {
+            boolean canPeek = broker.peek("orders", "", 1).blockFirst(LIMIT) != null;
+            try (RejectingApplication application = new RejectingApplication(
+                    manifest.create(MessageBroker.class), "rejected", List.of("orders", "payments"))) {
+                RawTopicClient letters = application.deadLetters();
+                assertThat(letters.deadLetters(PUBSUB, "orders", 10).block(LIMIT))
+                        .hasSize(canPeek ? 1 : 0);
+
+                letters.discard(PUBSUB, "payments").block(LIMIT);
+                letters.replay(PUBSUB, "orders").block(LIMIT);
+
+                assertEvent(receive(broker, "orders", "", 4), "dead", Map.of());
+                Awaitility.await().atMost(LIMIT).until(() -> Long.valueOf(0)
+                        .equals(broker.countWaiting("rejected", Subscription.DEAD_LETTER_GROUP)
+                                .block(LIMIT)));
+            }
         } finally {
             broker.close().block(LIMIT);
         }

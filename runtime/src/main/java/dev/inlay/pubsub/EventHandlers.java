@@ -60,10 +60,10 @@ final class EventHandlers {
     Mono<Map<String, DeliveryStatus>> deliver(String path, Map<String, ReceivedEvent> events, MessageHeaders trace) {
         EventHandler handler = Objects.requireNonNull(byPath.get(path));
         Map<String, DeliveryStatus> statuses = new HashMap<>();
-        List<Readable> readable = new ArrayList<>();
+        List<Decoded> readable = new ArrayList<>();
         events.forEach((id, event) -> {
             try {
-                readable.add(new Readable(
+                readable.add(new Decoded(
                         id,
                         event,
                         new EventHandler.Received(
@@ -98,23 +98,23 @@ final class EventHandlers {
                 .onErrorResume(error -> statuses.isEmpty() ? Mono.error(error) : Mono.just(statuses));
     }
 
-    private record Readable(String id, ReceivedEvent event, EventHandler.Received received) {}
+    private record Decoded(String id, ReceivedEvent event, EventHandler.Received received) {}
 
-    private static List<EventHandler.Received> received(List<Readable> events) {
-        return events.stream().map(Readable::received).toList();
+    private static List<EventHandler.Received> received(List<Decoded> events) {
+        return events.stream().map(Decoded::received).toList();
     }
 
     /** Those that have no status yet. */
-    private static Stream<ReceivedEvent> open(List<Readable> events, Map<String, DeliveryStatus> statuses) {
-        return events.stream().filter(each -> !statuses.containsKey(each.id())).map(Readable::event);
+    private static Stream<ReceivedEvent> open(List<Decoded> events, Map<String, DeliveryStatus> statuses) {
+        return events.stream().filter(each -> !statuses.containsKey(each.id())).map(Decoded::event);
     }
 
     /** @param statuses gets the invalid ones */
-    private static List<Readable> valid(
-            List<Readable> events, List<String> reasons, Map<String, DeliveryStatus> statuses) {
-        List<Readable> valid = new ArrayList<>();
+    private static List<Decoded> valid(
+            List<Decoded> events, List<String> reasons, Map<String, DeliveryStatus> statuses) {
+        List<Decoded> valid = new ArrayList<>();
         for (int i = 0; i < events.size(); i++) {
-            Readable event = events.get(i);
+            Decoded event = events.get(i);
             if (reasons.get(i).isEmpty()) {
                 valid.add(event);
             } else {

@@ -169,7 +169,7 @@ final class MessageTable {
     Flux<BrokerMessage> peek(String topic, String group, int limit) {
         return Pages.read(
                         limit,
-                        (WaitingRow last) -> database.query(
+                        (@Nullable WaitingRow last) -> database.query(
                                 sql.peek(),
                                 statement -> statement
                                         .bind(0, topic)

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -116,11 +117,12 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
     /** The first messages that are pending or not delivered yet. */
     Flux<StreamMessage<String, byte[]>> peek(int limit) {
         Flux<StreamMessage<String, byte[]>> pending = Pages.read(
-                        limit, (PendingMessage last) -> pending(last == null ? "-" : after(last.getId()), PAGE))
+                        limit,
+                        (@Nullable PendingMessage last) -> pending(last == null ? "-" : after(last.getId()), PAGE))
                 .concatMap(message -> find(message.getId()), 0);
         Flux<StreamMessage<String, byte[]>> others = status().map(
                         status -> new String((byte[]) status.get(1), StandardCharsets.US_ASCII))
-                .flatMapMany(delivered -> Pages.read(limit, (StreamMessage<String, byte[]> last) -> range(
+                .flatMapMany(delivered -> Pages.read(limit, (@Nullable StreamMessage<String, byte[]> last) -> range(
                                 after(last == null ? delivered : last.getId()), "+", PEEK_PAGE)
                         .collectList()));
         return pending.concatWith(others).take(limit);

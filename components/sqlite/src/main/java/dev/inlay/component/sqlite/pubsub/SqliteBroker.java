@@ -14,6 +14,7 @@ import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -131,7 +132,7 @@ final class SqliteBroker implements MessageBroker {
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
         return Pages.read(
                         limit,
-                        (Row last) -> transactions.read(connection -> MessageTables.waiting(
+                        (@Nullable Row last) -> transactions.read(connection -> MessageTables.waiting(
                                 connection, group(topic, group), now(), last == null ? 0 : last.id(), limit)))
                 .map(row -> message(topic, row));
     }

@@ -6,6 +6,8 @@ import io.lettuce.core.resource.ClientResources;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What Redis components share with the application's own Redis client.
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ApplicationRedis(
         @Nullable ClientResources resources, @Nullable RedisConnectionSettings connection) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationRedis.class);
 
     /** For applications without a Redis client. */
     static final ApplicationRedis NONE = new ApplicationRedis(null, null);
@@ -33,13 +37,17 @@ record ApplicationRedis(
 
     /** The connection of a component. */
     RedisConnectionSettings settings(ComponentContext context) {
-        return connection == null || RedisMetadata.namesHost(context.metadata())
-                ? RedisMetadata.settings(context.metadata())
-                : connection;
+        if (connection != null && !RedisMetadata.namesHost(context.metadata())) {
+            return connection;
+        }
+        RedisMetadata.warnings(context.metadata())
+                .forEach(warning -> LOG.warn("{}: {}", context.displayName(), warning));
+        return RedisMetadata.settings(context.metadata());
     }
 
     /** The client resources of a component; null to create some. */
-    @Nullable ClientResources resources(ComponentContext context, RedisConnectionSettings settings) {
+    @Nullable
+    ClientResources resources(ComponentContext context, RedisConnectionSettings settings) {
         return resources == null ? null : RedisClientBuilder.derivedResources(resources, settings, context.time());
     }
 }

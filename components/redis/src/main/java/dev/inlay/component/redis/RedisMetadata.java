@@ -23,6 +23,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -130,6 +131,37 @@ final class RedisMetadata {
                 .withTiming(timing(metadata));
     }
 
+    /** Describes the fields that are set but have no effect, where the user is likely to rely on one. */
+    static List<String> warnings(ComponentMetadata metadata) {
+        List<String> warnings = new ArrayList<>();
+        BiConsumer<String, String> ignored = (field, reason) -> {
+            if (metadata.find(field) != null) {
+                warnings.add("metadata field '" + field + "' has no effect " + reason);
+            }
+        };
+        if (!metadata.flag("enableTLS")) {
+            Stream.of("clientCert", "caCert")
+                    .forEach(field -> ignored.accept(field, "without enableTLS; the connection is not encrypted"));
+        }
+        if (!metadata.flag("failover")) {
+            ignored.accept("sentinelMasterName", "without failover: true");
+            if (isCluster(metadata) && metadata.number("redisDB", 0) != 0) {
+                ignored.accept("redisDB", "in a cluster, which has only database 0");
+            }
+        }
+        if (metadata.find("redisPassword") == null) {
+            ignored.accept("redisUsername", "without redisPassword; the default user is used");
+        }
+        if (metadata.number("redisMaxRetries", 0) > 0) {
+            ignored.accept("redisMaxRetries", "because each command is sent once; a Resiliency policy can retry");
+        }
+        return warnings;
+    }
+
+    private static boolean isCluster(ComponentMetadata metadata) {
+        return "cluster".equalsIgnoreCase(metadata.get("redisType"));
+    }
+
     private static <T> @Nullable T collect(List<String> faults, Supplier<@Nullable T> part) {
         try {
             return part.get();
@@ -155,7 +187,7 @@ final class RedisMetadata {
             Login login = new Login(metadata.find("sentinelUsername"), metadata.find("sentinelPassword"));
             return new Sentinel(master, addresses, login);
         }
-        if ("cluster".equalsIgnoreCase(metadata.get("redisType"))) {
+        if (isCluster(metadata)) {
             return new Cluster(addresses);
         }
         if (addresses.size() > 1) {
@@ -233,8 +265,10 @@ final class RedisMetadata {
         Duration command = read.isZero() || write.compareTo(read) < 0 ? read : write;
         Duration minReconnect = atLeastOneMilli(duration(metadata, "redisMinRetryInterval", standard.minReconnect()));
         Duration maxReconnect = duration(metadata, "redisMaxRetryInterval", standard.maxReconnect());
+        Duration dial = duration(metadata, "dialTimeout", standard.connect());
         return new Timing(
-                duration(metadata, "dialTimeout", standard.connect()),
+                // Lettuce rejects a connection attempt without a timeout.
+                dial.isZero() ? standard.connect() : dial,
                 command,
                 minReconnect,
                 maxReconnect.compareTo(minReconnect) <= 0 ? minReconnect.plusMillis(1) : maxReconnect);

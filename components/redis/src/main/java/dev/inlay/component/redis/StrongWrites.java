@@ -61,7 +61,7 @@ final class StrongWrites {
     }
 
     Mono<Void> close() {
-        return batches.close().then(Mono.fromSupplier(() -> own).flatMap(RedisConnection::close));
+        return batches.close().then(Mono.defer(() -> Mono.justOrEmpty(own)).flatMap(RedisConnection::close));
     }
 
     private Mono<RedisConnection> connection() {

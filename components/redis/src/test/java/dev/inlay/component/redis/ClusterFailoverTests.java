@@ -1,7 +1,6 @@
 package dev.inlay.component.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.redis.SteadyTraffic.Position;
@@ -33,12 +32,13 @@ class ClusterFailoverTests {
 
             await("the planned failover")
                     .atMost(Calls.TIMEOUT)
+                    .ignoreExceptions()
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> {
                         // Redis abandons one that takes five seconds.
                         if (!isPrimary(replica)) {
-                            catchThrowable(() -> replica.commands().clusterFailover(false));
+                            replica.commands().clusterFailover(false);
                         }
                         return isPrimary(replica);
                     });

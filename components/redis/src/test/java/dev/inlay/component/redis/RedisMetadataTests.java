@@ -133,6 +133,39 @@ class RedisMetadataTests {
                 .hasMessageNotContainingAny("s3cr3t", "pa55");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "caCert, c, enableTLS, true",
+        "clientCert, c, enableTLS, true",
+        "sentinelMasterName, m, failover, true",
+        "redisUsername, u, redisPassword, p"
+    })
+    void a_field_that_has_no_effect_without_another_is_reported(String field, String value, String other, String on) {
+        assertThat(RedisMetadata.warnings(checked(Map.of("redisHost", "h", field, value))))
+                .singleElement()
+                .asString()
+                .contains(field, other);
+        assertThat(RedisMetadata.warnings(checked(Map.of("redisHost", "h", field, value, other, on))))
+                .isEmpty();
+    }
+
+    @Test
+    void retries_and_a_database_in_a_cluster_are_reported() {
+        Map<String, String> metadata =
+                Map.of("redisHost", "h", "redisType", "cluster", "redisDB", "2", "redisMaxRetries", "3");
+        assertThat(RedisMetadata.warnings(checked(metadata)))
+                .satisfiesExactly(warning -> assertThat(warning).contains("'redisDB'"), warning -> assertThat(warning)
+                        .contains("'redisMaxRetries'", "Resiliency"));
+    }
+
+    @Test
+    void a_negative_dial_timeout_means_the_default() {
+        assertThat(RedisClientBuilder.options(settings("redisHost", "h", "dialTimeout", "-1"))
+                        .getSocketOptions()
+                        .getConnectTimeout())
+                .isEqualTo(Duration.ofSeconds(5));
+    }
+
     @Test
     void a_certificate_needs_its_key() {
         assertInvalid("'clientKey' is missing", "redisHost", "h", "enableTLS", "true", "clientCert", "c");

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.embedded.RedisSentinel;
 import redis.embedded.core.RedisSentinelBuilder;
 
@@ -37,6 +39,9 @@ class SentinelFailoverTests {
     private TestRedis primary;
     private TestRedis replica;
     private RedisSentinelCommands<String, String> leader;
+    private List<Integer> sentinelPorts;
+
+    @SuppressWarnings("NullAway.Init")
     private SteadyTraffic traffic;
 
     @BeforeEach
@@ -46,7 +51,11 @@ class SentinelFailoverTests {
         int first = startSentinel();
         int second = startSentinel();
         leader = admin.connectSentinel(RedisURI.create("127.0.0.1", second)).sync();
-        String addresses = "127.0.0.1:" + first + ",127.0.0.1:" + second;
+        sentinelPorts = List.of(first, second);
+    }
+
+    private void startTraffic() {
+        String addresses = "127.0.0.1:" + sentinelPorts.get(0) + ",127.0.0.1:" + sentinelPorts.get(1);
         traffic = new SteadyTraffic("a", addresses, "failover", "true", "sentinelMasterName", MASTER);
     }
 
@@ -61,8 +70,15 @@ class SentinelFailoverTests {
         primary.close();
     }
 
-    @Test
-    void saves_and_events_leave_the_old_primary_although_it_still_accepts_them() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void saves_and_events_leave_the_old_primary_although_it_still_accepts_them(boolean maySubscribe) {
+        if (!maySubscribe) {
+            sentinelPorts.forEach(port -> admin.connect(RedisURI.create("127.0.0.1", port))
+                    .sync()
+                    .aclSetuser("default", AclSetuserArgs.Builder.removeCommand(CommandType.PSUBSCRIBE)));
+        }
+        startTraffic();
         refuseNewRole(primary);
         Position replicated = traffic.position();
         primary.awaitReplication(replica);
@@ -91,6 +107,7 @@ class SentinelFailoverTests {
 
     @Test
     void during_a_promotion_nothing_is_confirmed_and_health_is_down_but_not_for_ever() {
+        startTraffic();
         refuseNewRole(replica);
 
         failOver();

@@ -1,16 +1,24 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.time.TimeSource;
+import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.R2dbcException;
 import io.r2dbc.spi.Readable;
+import io.r2dbc.spi.Wrapped;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.r2dbc.connection.SingleConnectionFactory;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.r2dbc.core.binding.BindMarkersFactory;
+import org.springframework.r2dbc.core.binding.BindMarkersFactoryResolver;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.reactive.TransactionContextManager;
@@ -24,6 +32,7 @@ public final class R2dbcDatabase implements SqlDatabase {
 
     private final ConnectionFactory connections;
     private final DatabaseClient client;
+    private final BindMarkersFactory markers;
     private final boolean isPrimary;
     private final TimeSource time;
 
@@ -36,6 +45,7 @@ public final class R2dbcDatabase implements SqlDatabase {
         this.time = time;
         this.connections = connections;
         this.client = DatabaseClient.create(connections);
+        this.markers = BindMarkersFactoryResolver.resolve(connections);
     }
 
     /** This database, followed by the others that these managers have transactions in. */
@@ -109,17 +119,59 @@ public final class R2dbcDatabase implements SqlDatabase {
     /** Without a transaction in the context, each statement is one. */
     @Override
     public Mono<Long> update(String statement, Map<String, ?> values) {
-        return updateInTransaction(statement, values).timeout(TIMEOUT, time.scheduler());
+        return limited(own -> own.sql(statement).bindValues(values).fetch().rowsUpdated());
     }
 
     @Override
     public <T> Mono<List<T>> query(String statement, Map<String, ?> values, Function<Row, T> reader) {
-        return client.sql(statement)
+        return limited(own -> own.sql(statement)
                 .bindValues(values)
                 .map(row -> reader.apply(new ReadableRow(row)))
                 .all()
-                .collectList()
-                .timeout(TIMEOUT, time.scheduler());
+                .collectList());
+    }
+
+    private <T> Mono<T> limited(Function<DatabaseClient, Mono<T>> statement) {
+        return TransactionContextManager.currentContext()
+                .hasElement()
+                .onErrorReturn(NoTransactionException.class, false)
+                .flatMap(hasContext -> hasContext
+                        ? statement.apply(client).timeout(TIMEOUT, time.scheduler())
+                        : inOwnConnection(statement));
+    }
+
+    private <T> Mono<T> inOwnConnection(Function<DatabaseClient, Mono<T>> statement) {
+        return Mono.usingWhen(
+                Mono.<Connection>from(connections.create()).timeout(TIMEOUT, time.scheduler()),
+                connection -> statement.apply(clientOf(connection)).timeout(TIMEOUT, time.scheduler()),
+                Connection::close,
+                (connection, error) -> isUnusable(error) ? evict(connection) : connection.close(),
+                Connection::close);
+    }
+
+    private DatabaseClient clientOf(Connection connection) {
+        return DatabaseClient.builder()
+                .connectionFactory(new SingleConnectionFactory(connection, connections.getMetadata(), true))
+                .bindMarkers(markers)
+                .build();
+    }
+
+    /** Whether the server has vanished or is read-only. MySQL and MariaDB have an error code for the latter. */
+    private static boolean isUnusable(Throwable error) {
+        return error instanceof TimeoutException
+                || (error.getCause() instanceof R2dbcException cause
+                        && (PostgresProbes.READ_ONLY.equals(cause.getSqlState())
+                                || ("HY000".equals(cause.getSqlState()) && cause.getErrorCode() == 1290)));
+    }
+
+    /** A pool hands out a connection again as long as the driver considers it open. */
+    private static Mono<Void> evict(Connection connection) {
+        Mono<Void> inner = connection instanceof Wrapped<?> wrapper
+                        && wrapper.unwrap() instanceof Connection wrapped
+                        && !wrapped.equals(connection)
+                ? evict(wrapped)
+                : Mono.empty();
+        return inner.then(Mono.defer(() -> Mono.from(connection.close()))).onErrorComplete();
     }
 
     /**

@@ -7,21 +7,32 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.spring.outbox.R2dbcShop.Orders;
 import dev.inlay.time.TimeSource;
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.ConnectionPoolConfiguration;
+import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.R2dbcTransientResourceException;
+import io.r2dbc.spi.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 class R2dbcOutboxTests {
 
@@ -72,6 +83,40 @@ class R2dbcOutboxTests {
                         .update("DELETE FROM orders", Map.of()))
                 .thenAwait(SqlDatabase.TIMEOUT)
                 .verifyError(TimeoutException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_pool_does_not_keep_a_connection_to_a_server_that_is_read_only_or_silent(boolean isReadOnly) {
+        AtomicBoolean isOpen = new AtomicBoolean(true);
+        AtomicInteger executions = new AtomicInteger();
+        Statement statement = Mockito.mock(Statement.class);
+        Mockito.when(statement.execute()).thenAnswer(call -> {
+            executions.incrementAndGet();
+            return isReadOnly ? Mono.error(new R2dbcTransientResourceException("read-only", "25006")) : Mono.never();
+        });
+        Connection connection = Mockito.mock(Connection.class);
+        Mockito.when(connection.createStatement(Mockito.any())).thenReturn(statement);
+        Mockito.when(connection.validate(Mockito.any())).thenAnswer(call -> Mono.fromSupplier(isOpen::get));
+        Mockito.when(connection.close()).thenAnswer(call -> Mono.fromRunnable(() -> isOpen.set(false)));
+        ConnectionFactory server = Mockito.mock(ConnectionFactory.class);
+        Mockito.when(server.create()).thenAnswer(call -> Mono.just(connection));
+        Mockito.when(server.getMetadata()).thenReturn(() -> "PostgreSQL");
+        ConnectionPool pool = new ConnectionPool(
+                ConnectionPoolConfiguration.builder(server).initialSize(0).build());
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+
+        CompletableFuture<Long> update = new R2dbcDatabase(pool, TimeSource.of(clock))
+                .update("DELETE FROM orders", Map.of())
+                .toFuture();
+        await().atMost(LIMIT).until(() -> executions.get() > 0);
+        await().atMost(LIMIT).until(() -> {
+            clock.advanceTimeBy(isReadOnly ? Duration.ZERO : SqlDatabase.TIMEOUT);
+            return update.isCompletedExceptionally();
+        });
+
+        assertThat(isOpen).isFalse();
+        pool.dispose();
     }
 
     @Test

@@ -2,11 +2,13 @@ package dev.inlay.component.rabbitmq;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
+import dev.inlay.internal.event.BinaryMode;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.Durations;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -60,15 +62,16 @@ final class MessageProperties {
             }
             properties.headers(headers);
         } else {
-            Map<String, Object> headers = new HashMap<>();
+            Map<String, Object> headers = new HashMap<>(metadata);
+            headers.keySet().removeIf(name -> !name.equals(BrokerMessage.ID) && BinaryMode.attribute(name) == null);
             if (key != null) {
                 headers.put(BrokerMessage.KEY, key);
             }
-            String id = metadata.get(BrokerMessage.ID);
-            if (id != null) {
-                headers.put(BrokerMessage.ID, id);
-            }
             properties.headers(headers.isEmpty() ? null : headers);
+        }
+        if (hasAttributes(metadata)) {
+            String type = BinaryMode.contentType(metadata);
+            properties.contentType(type.isEmpty() ? null : type);
         }
         Duration ttl = settings.ttl();
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
@@ -98,6 +101,11 @@ final class MessageProperties {
     /** A dead letter keeps all its metadata, is persistent and never expires. */
     static boolean isDeadLetter(Map<String, ?> metadata) {
         return metadata.containsKey(Subscription.DEAD_LETTER_REASON);
+    }
+
+    /** A CloudEvent in binary mode cannot be read without its attributes and its content type. */
+    private static boolean hasAttributes(Map<String, ?> headers) {
+        return headers.keySet().stream().anyMatch(name -> BinaryMode.attribute(name) != null);
     }
 
     /** How often a message came back to its quorum queue without an acknowledgement; 0 in other queues. */
@@ -154,6 +162,10 @@ final class MessageProperties {
         put(metadata, BrokerMessage.ID, headers.remove(BrokerMessage.ID));
         String key = firstKey == null ? routingKey : firstKey.toString();
         put(metadata, ROUTING_KEY, key.isEmpty() ? null : key);
+        if (hasAttributes(headers)) {
+            put(metadata, "contentType", properties.getContentType());
+            headers.forEach((name, value) -> put(metadata, name, BinaryMode.attribute(name) == null ? null : value));
+        }
         if (isDeadLetter(headers)) {
             headers.forEach((name, value) -> put(metadata, name, value));
         } else if (isWhole) {
@@ -167,7 +179,9 @@ final class MessageProperties {
     }
 
     private static void put(Map<String, String> metadata, String name, @Nullable Object value) {
-        if (value != null) {
+        if (value instanceof Date time && BinaryMode.attribute(name) != null) {
+            metadata.put(name, time.toInstant().toString());
+        } else if (value != null) {
             metadata.put(
                     name, value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : value.toString());
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.testkit.component.TestManifest;
+import java.time.Instant;
+import java.util.Date;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -93,5 +95,20 @@ class MessagePropertiesTests {
                         "m1",
                         "metadata.contenttype",
                         "text/plain"));
+    }
+
+    @Test
+    void a_cloud_event_of_another_producer_keeps_its_attributes_and_its_content_type() {
+        BasicProperties properties = new BasicProperties.Builder()
+                .contentType("application/json")
+                .headers(Map.of(
+                        "cloudEvents:specversion", "1.0", "cloudEvents:time", Date.from(Instant.EPOCH), "other", 1))
+                .build();
+
+        assertThat(MessageProperties.read("", properties, false))
+                .isEqualTo(Map.of(
+                        "contentType", "application/json",
+                        "cloudEvents:specversion", "1.0",
+                        "cloudEvents:time", "1970-01-01T00:00:00Z"));
     }
 }

@@ -6,8 +6,10 @@ import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
 import dev.inlay.pubsub.BrokerMessage;
+import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -19,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +66,11 @@ public abstract class MessageBrokerKit implements ComponentRules {
     /** Whether messages without subscriber are kept for their group, and redelivered messages keep their place. */
     protected boolean keepsMessages() {
         return broker().redelivers();
+    }
+
+    /** Whether subscribers get the key of a message, and the attributes of a CloudEvent in its metadata. */
+    protected boolean keepsMetadata() {
+        return true;
     }
 
     /** Whether the broker shows waiting messages without a delivery. */
@@ -143,6 +151,48 @@ public abstract class MessageBrokerKit implements ComponentRules {
 
         eventually(() -> assertThat(received).hasSize(1));
         assertThat(received.get(0)).isEqualTo(bytes);
+    }
+
+    @Test
+    void data_that_could_be_taken_for_no_data_or_for_text_keep_their_bytes() {
+        List<String> sent = List.of("", "6e756c6c", "00", "200a", "efbbbf7b7d", "089601", "eda0bd");
+        List<String> received = new CopyOnWriteArrayList<>();
+        subscribe(
+                topic,
+                message -> Mono.fromRunnable(() -> received.add(HexFormat.of().formatHex(message.data()))));
+
+        sent.forEach(hex ->
+                await(broker().publish(new BrokerMessage(topic, HexFormat.of().parseHex(hex), Map.of()))));
+
+        eventually(() -> assertThat(received).containsExactlyInAnyOrderElementsOf(sent));
+    }
+
+    @Test
+    void a_message_keeps_its_key_and_the_attributes_of_a_cloud_event_in_binary_mode() {
+        assumeTrue(keepsMetadata(), "the broker does not keep metadata");
+        String subject = "日本 \"ü\" 😀 100%";
+        List<BrokerMessage> received = new CopyOnWriteArrayList<>();
+        subscribe(topic, message -> Mono.fromRunnable(() -> received.add(message)));
+
+        publish(
+                topic,
+                "<order/>",
+                Map.of(
+                        BrokerMessage.KEY,
+                        "東京",
+                        "content-type",
+                        "application/xml",
+                        "ce_specversion",
+                        "1.0",
+                        "ce_subject",
+                        subject));
+
+        eventually(() -> assertThat(received).hasSize(1));
+        assertThat(received.get(0).key()).isEqualTo("東京");
+        CloudEvent<String> event = CloudEvent.read(received.get(0), "pubsub", String.class, JsonCodec.standard());
+        assertThat(event.data()).isEqualTo("<order/>");
+        assertThat(event.subject()).isEqualTo(subject);
+        assertThat(event.extensions()).containsEntry("datacontenttype", "application/xml");
     }
 
     @Test

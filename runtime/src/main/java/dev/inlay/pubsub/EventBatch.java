@@ -23,10 +23,11 @@ record EventBatch(String pubsub, String topic, String path, Map<String, Received
     }
 
     private static String contentType(ReceivedEvent event) {
-        String contentType = event.message().metadata().getOrDefault("content-type", "");
-        return !contentType.isEmpty()
-                ? contentType
-                : event.isRaw() ? "application/octet-stream" : EventEnvelope.CONTENT_TYPE;
+        // In binary mode the metadata have the type of the data, but the entry has the whole event.
+        String contentType = event.isRaw()
+                ? event.message().metadata().getOrDefault("content-type", "")
+                : EventEnvelope.CONTENT_TYPE;
+        return contentType.isEmpty() ? "application/octet-stream" : contentType;
     }
 
     MessageHeaders headers(MessageHeaders trace) {

@@ -27,7 +27,7 @@ record HttpSubscriber(Arrivals arrivals) {
             [{"pubsubname": "pubsub", "topic": "events.http", "route": "/one"},
              {"pubsubname": "pubsub", "topic": "events.http-bulk", "route": "/bulk", %1$s},
              {"pubsubname": "pubsub", "topic": "raw.http", "route": "/one", %2$s},
-             {"pubsubname": "pubsub", "topic": "raw.http-bulk", "route": "/raw-bulk", %1$s, %2$s},
+             {"pubsubname": "pubsub", "topic": "raw.http-bulk", "route": "/bulk", %1$s, %2$s},
              {"pubsubname": "pubsub", "topic": "plain.http", "route": "/plain"},
              {"pubsubname": "pubsub", "topic": "headers.http", "route": "/headers"}]
             """.formatted(
@@ -62,11 +62,11 @@ record HttpSubscriber(Arrivals arrivals) {
             default -> {
                 byte[] entry = JsonText.elements(field(body, "entries")).get(0);
                 byte[] event = field(entry, "event");
+                // Dapr's SDKs decide by the content type whether an entry has a CloudEvent.
+                boolean isEvent = JsonText.text(field(entry, "contentType")).equals(JsonFormat.CONTENT_TYPE);
                 arrivals.add(
                         "HTTP in bulk",
-                        request.path().equals("bulk")
-                                ? data(event)
-                                : Base64.getDecoder().decode(JsonText.text(event)));
+                        isEvent ? data(event) : Base64.getDecoder().decode(JsonText.text(event)));
                 return "{\"statuses\": [{\"entryId\": \"%s\", \"status\": \"SUCCESS\"}]}"
                         .formatted(JsonText.text(field(entry, "entryId")));
             }

@@ -14,6 +14,7 @@ import io.r2dbc.spi.Wrapped;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -65,6 +66,10 @@ final class Database {
         this.pool = new AtomicReference<>(newPool());
     }
 
+    private ConnectionPool currentPool() {
+        return Objects.requireNonNull(pool.get());
+    }
+
     private ConnectionPool newPool() {
         return new ConnectionPool(ConnectionPoolConfiguration.builder(connector)
                 .initialSize(0)
@@ -76,7 +81,7 @@ final class Database {
 
     /** Statements in progress can finish; their connections are closed afterwards. */
     private void replace(ConnectionPool failed) {
-        if (isClosed || !failed.equals(pool.get())) {
+        if (isClosed || !failed.equals(currentPool())) {
             return;
         }
         ConnectionPool next = newPool();
@@ -112,12 +117,12 @@ final class Database {
     /** Does something in one connection. It is repeated in another one if the server refuses it as read-only. */
     <T> Mono<T> inConnection(Function<Connection, Mono<T>> work) {
         return Mono.defer(() -> {
-            AtomicReference<ConnectionPool> used = new AtomicReference<>(pool.get());
+            AtomicReference<ConnectionPool> used = new AtomicReference<>(currentPool());
             AtomicBoolean hasBegun = new AtomicBoolean();
             Mono<T> attempt = Mono.usingWhen(
                     Mono.defer(() -> {
                         hasBegun.set(false);
-                        return used.updateAndGet(last -> pool.get()).create();
+                        return used.updateAndGet(last -> currentPool()).create();
                     }),
                     connection -> {
                         hasBegun.set(true);
@@ -132,13 +137,13 @@ final class Database {
                             .filter(error -> hasBegun.get()
                                     ? failure(error).has(PostgresProbes.READ_ONLY)
                                     : !(error instanceof DatabaseException))
-                            .doBeforeRetry(retry -> replace(used.get()))
+                            .doBeforeRetry(retry -> replace(Objects.requireNonNull(used.get())))
                             .onRetryExhaustedThrow((spec, retry) -> retry.failure()))
                     .timeout(settings.timeout(), settings.time().scheduler())
                     .onErrorMap(this::failure)
                     .doOnError(DatabaseException.class, error -> {
                         if (hasBegun.get() && error.isUnavailable()) {
-                            replace(used.get());
+                            replace(Objects.requireNonNull(used.get()));
                         }
                     });
         });
@@ -209,7 +214,7 @@ final class Database {
                 .doOnSuccess(done -> whenListening.run())
                 .thenMany(connection.getNotifications().takeUntilOther(lossOf(connection)))
                 .mapNotNull(Notification::getParameter)
-                .doOnError(error -> replace(pool.get()));
+                .doOnError(error -> replace(currentPool()));
     }
 
     /** Fails when the server has vanished or was demoted: a connection that only waits would not notice it for hours. */
@@ -225,7 +230,7 @@ final class Database {
         return Mono.defer(() -> {
             isClosed = true;
             // A connection that breaks at this moment is closed, too.
-            return pool.get().disposeLater().onErrorComplete();
+            return currentPool().disposeLater().onErrorComplete();
         });
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
 import dev.inlay.codec.TypedValue;
+import dev.inlay.internal.event.Base64Data;
 import dev.inlay.internal.event.ContentType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +118,7 @@ final class EventData {
         String base64 = text(fields, BASE64);
         if (base64 != null) {
             try {
-                return Base64.getDecoder().decode(base64);
+                return Base64Data.decode(base64);
             } catch (IllegalArgumentException e) {
                 throw new CodecException(BASE64 + " is not base64: " + e.getMessage(), e);
             }

@@ -9,6 +9,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
@@ -190,6 +191,8 @@ final class Publisher {
     BrokerMessage message(PublishRequest request, MessageHeaders trace, boolean expires) {
         Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         metadata.putAll(request.metadata());
+        // A listed dead letter can have it, and subscribers skip such messages.
+        metadata.remove(DeadLetterMetadata.REQUEUED);
         try {
             checkUnicode(metadata);
             BrokerMessage raw = new BrokerMessage(request.topic(), request.data(), metadata);

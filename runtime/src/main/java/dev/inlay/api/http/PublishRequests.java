@@ -8,12 +8,12 @@ import dev.inlay.codec.JsonText;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
+import dev.inlay.internal.event.Base64Data;
 import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.PubsubErrors;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -96,7 +96,7 @@ final class PublishRequests {
         }
         try {
             String text = isText ? JsonText.text(value) : ContentType.TEXT.decode(value);
-            return isText && type.isBinary() ? Base64.getDecoder().decode(text) : type.encode(text);
+            return isText && type.isBinary() ? Base64Data.decode(text) : type.encode(text);
         } catch (IllegalArgumentException e) {
             throw new IOException("an event of type " + type.mediaType() + " is not base64: " + e.getMessage(), e);
         } catch (CodecException e) {

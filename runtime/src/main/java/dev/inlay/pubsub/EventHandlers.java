@@ -67,7 +67,7 @@ final class EventHandlers {
                         id,
                         event,
                         new EventHandler.Received(
-                                event.event().toEvent(handler.dataType(), json), event.headers(trace))));
+                                event.event().toEvent(handler.dataType(), json), event.handlerHeaders(trace))));
             } catch (CodecException e) {
                 logDropped(event, UnreadableData.describe(handler.dataType(), e));
                 statuses.put(id, DeliveryStatus.rejected(ErrorMessages.of(e)));
@@ -90,12 +90,30 @@ final class EventHandlers {
                         path,
                         open(readable, statuses).map(EventHandlers::name).collect(Collectors.joining(", ")),
                         error))
+                .doOnError(EventHandlers::isNullCheck, error -> rejectWithoutData(readable, statuses))
                 .map(status -> {
                     events.keySet().forEach(id -> statuses.putIfAbsent(id, status));
                     return statuses;
                 })
                 // The rejected events of a batch must not be retried with the others.
                 .onErrorResume(error -> statuses.isEmpty() ? Mono.error(error) : Mono.just(statuses));
+    }
+
+    /** What Java, Kotlin and Spring's assertions throw for null. */
+    private static boolean isNullCheck(Throwable error) {
+        Throwable cause = ErrorMessages.rootCause(error);
+        return cause instanceof NullPointerException || cause instanceof IllegalArgumentException;
+    }
+
+    /** A tombstone would stall its partition forever at a handler that does not expect one. */
+    private static void rejectWithoutData(List<Decoded> events, Map<String, DeliveryStatus> statuses) {
+        String reason = "it has no data, and its handler has failed (cure: handle null)";
+        for (Decoded each : events) {
+            if (each.received().event().data() == null && !statuses.containsKey(each.id())) {
+                logDropped(each.event(), reason);
+                statuses.put(each.id(), DeliveryStatus.rejected(reason));
+            }
+        }
     }
 
     private record Decoded(String id, ReceivedEvent event, EventHandler.Received received) {}

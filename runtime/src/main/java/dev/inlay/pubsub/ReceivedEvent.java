@@ -1,7 +1,9 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.app.TopicEvent;
+import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
+import java.util.function.Predicate;
 
 /**
  * An event of a subscription.
@@ -19,9 +21,19 @@ record ReceivedEvent(String pubsub, BrokerMessage message, EventEnvelope event, 
 
     /** The headers of a call that delivers it: the trace, and the metadata of the message except for reserved names. */
     MessageHeaders headers(MessageHeaders trace) {
+        return headers(trace, EventHeaders::isReserved);
+    }
+
+    /** The same for a handler in this process. No server acts on them, and it may need some, such as {@code content-encoding}. */
+    MessageHeaders handlerHeaders(MessageHeaders trace) {
+        return headers(trace, name -> EventHeaders.isOfRuntime(name) || name.equalsIgnoreCase("content-length"));
+    }
+
+    private MessageHeaders headers(MessageHeaders trace, Predicate<String> isLeftOut) {
         MessageHeaders.Builder headers = trace.toBuilder();
         message.metadata().forEach((name, value) -> {
-            if (!EventHeaders.isReserved(name)) {
+            // Events that are published with these headers would have the same id, and count as duplicates.
+            if (!isLeftOut.test(name) && !name.equals(BrokerMessage.ID)) {
                 headers.set(name, value);
             }
         });

@@ -3,6 +3,7 @@ package dev.inlay.spring.topic;
 import dev.inlay.app.AppChannel;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -40,6 +41,9 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
     private static final String MAPPING = "org.springframework.web.bind.annotation.RequestMapping";
 
     private static final String BODY = "org.springframework.web.bind.annotation.RequestBody";
+
+    private static final Set<String> ENTITIES =
+            Set.of("org.springframework.http.HttpEntity", "org.springframework.http.RequestEntity");
 
     /** The path does not exist, or the data cannot be read. */
     private static final Set<Integer> FINAL_STATUSES = Set.of(400, 404, 415);
@@ -85,11 +89,11 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
                 return new EnvelopeBody(type.getGeneric().toClass());
             } else if (type.toClass().getSimpleName().equals("CloudEvent")) {
                 return null;
+            } else if (ENTITIES.contains(type.toClass().getName())) {
+                takesObject = isObject(type.getGeneric());
             } else if (MergedAnnotations.from(parameter.getParameterAnnotations())
                     .isPresent(BODY)) {
-                Class<?> value =
-                        (Publisher.class.isAssignableFrom(type.toClass()) ? type.getGeneric() : type).toClass();
-                takesObject = value != byte[].class && value != String.class;
+                takesObject = isObject(type);
             }
         }
         String[] consumes = mapping.getStringArray("consumes");
@@ -97,6 +101,11 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
         return new DataBody(
                 List.of(consumes.length == 0 && ofClass.isPresent() ? ofClass.getStringArray("consumes") : consumes),
                 takesObject);
+    }
+
+    private static boolean isObject(ResolvableType body) {
+        Class<?> value = (Publisher.class.isAssignableFrom(body.toClass()) ? body.getGeneric() : body).toClass();
+        return value != byte[].class && value != String.class;
     }
 
     private static MergedAnnotation<?> mapping(AnnotatedElement element) {
@@ -123,7 +132,7 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
 
             @Override
             public Mono<Void> handle(List<Received> events) {
-                MessageHeaders.Builder headers = events.get(0).headers().toBuilder();
+                MessageHeaders.Builder headers = withoutReserved(events.get(0).headers());
                 byte[] bytes;
                 try {
                     bytes = writer.write(events.get(0).event(), headers);
@@ -135,6 +144,16 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
                         .flatMap(EventEndpoint.this::check);
             }
         };
+    }
+
+    private static MessageHeaders.Builder withoutReserved(MessageHeaders all) {
+        MessageHeaders.Builder headers = all.toBuilder();
+        all.forEach((name, values) -> {
+            if (EventHeaders.isReserved(name)) {
+                headers.remove(name);
+            }
+        });
+        return headers;
     }
 
     private Mono<Void> check(InvokeResponse response) {

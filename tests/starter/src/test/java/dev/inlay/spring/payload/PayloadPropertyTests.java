@@ -310,14 +310,22 @@ class PayloadPropertyTests {
 
         publish("headers", 1, new PublishOptions("", metadata, false));
 
-        assertThat(deployment.arrivals.take())
+        Map<String, Object> arrived = deployment.arrivals.take();
+        assertThat(arrived)
                 .containsOnlyKeys("method", "endpoint", "HTTP", "gRPC")
                 .allSatisfy((way, headers) -> assertThat(headers)
                         .as(way)
                         .asInstanceOf(InstanceOfAssertFactories.MAP)
                         .containsEntry("country", "日本")
-                        .containsEntry("city", "Zürich")
-                        .doesNotContainValue("forged"));
+                        .containsEntry("city", "Zürich"));
+        assertThat(arrived.remove("method"))
+                .asInstanceOf(InstanceOfAssertFactories.map(String.class, String.class))
+                .containsEntry("content-encoding", "forged")
+                .allSatisfy((name, value) -> assertThat(name).doesNotStartWithIgnoringCase("dapr"));
+        assertThat(arrived).allSatisfy((way, headers) -> assertThat(headers)
+                .as(way)
+                .asInstanceOf(InstanceOfAssertFactories.MAP)
+                .doesNotContainValue("forged"));
     }
 
     @Example

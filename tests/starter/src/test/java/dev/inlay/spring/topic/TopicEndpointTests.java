@@ -25,6 +25,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -76,6 +77,12 @@ class TopicEndpointTests {
             CALLS.add(tea + " " + country);
         }
 
+        @PostMapping("/entity")
+        @Topic(name = "entity", metadata = "rawPayload=true")
+        void entity(HttpEntity<Tea> request) {
+            CALLS.add("entity " + request.getBody());
+        }
+
         @PostMapping("/listed")
         void listed(@RequestBody Map<String, Object> event) {
             CALLS.add("listed " + event.get("data"));
@@ -121,6 +128,8 @@ class TopicEndpointTests {
             // A servlet container reads the bytes of a header as ISO-8859-1.
             String country = type == WebApplicationType.SERVLET ? new String("日本".getBytes(UTF_8), ISO_8859_1) : "日本";
             assertThat(nextCall()).isEqualTo("Tea[name=green, amount=2] " + country);
+            publish.publish("pubsub", "entity", tea, PublishOptions.DEFAULT.withoutCloudEvent());
+            assertThat(nextCall()).isEqualTo("entity Tea[name=green, amount=2]");
             publish.publish("pubsub", "listed", 1);
             assertThat(nextCall()).isEqualTo("listed 1");
             publish.publish("pubsub", "plain", tea);

@@ -1,4 +1,4 @@
-package dev.inlay.pubsub;
+package dev.inlay.internal.event;
 
 import dev.inlay.message.HopByHopHeaders;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Selects the metadata of a message that become headers. Anyone who may publish chooses their names. */
-final class EventHeaders {
+public final class EventHeaders {
 
     /**
      * Applications trust these to come from the runtime or a proxy. {@code :name} and {@code grpc-name} would be renamed to
@@ -31,15 +31,24 @@ final class EventHeaders {
 
     private EventHeaders() {}
 
-    /** Whether no subscriber gets a header of this name. */
-    static boolean isReserved(String name) {
-        // CGI and WSGI servers do not tell the two characters apart.
-        String lower = name.toLowerCase(Locale.ROOT).replace('_', '-');
+    /** Whether a header of this name claims to be from the runtime, so that no subscriber gets it. */
+    public static boolean isOfRuntime(String name) {
+        return normalized(name).startsWith("dapr-");
+    }
+
+    /** Whether a subscriber that is called through a server gets no header of this name. */
+    public static boolean isReserved(String name) {
+        String lower = normalized(name);
         for (String prefix : RESERVED_PREFIXES) {
             if (lower.startsWith(prefix)) {
                 return true;
             }
         }
         return RESERVED_NAMES.contains(lower) || HOP_BY_HOP.contains(lower);
+    }
+
+    /** CGI and WSGI servers do not tell the two characters apart. */
+    private static String normalized(String name) {
+        return name.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

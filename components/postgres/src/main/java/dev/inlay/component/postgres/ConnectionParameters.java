@@ -1,12 +1,21 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.identity.Pem;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.r2dbc.postgresql.PostgresqlConnectionConfiguration.Builder;
 import io.r2dbc.postgresql.client.SSLMode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,8 +114,20 @@ final class ConnectionParameters {
         }
         String certificate = parameters.get("sslcert");
         String key = parameters.get("sslkey");
+        Function<SslContextBuilder, SslContextBuilder> customizer = Function.identity();
         if (certificate != null && key != null) {
-            builder.sslCert(certificate).sslKey(key).sslPassword(parameters.get("sslpassword"));
+            String pem = text(key);
+            // The driver reads only PKCS#8.
+            if (pem.contains("BEGIN RSA PRIVATE KEY") || pem.contains("BEGIN EC PRIVATE KEY")) {
+                PrivateKey secret = Pem.privateKey(pem);
+                List<X509Certificate> chain = Pem.certificates(text(certificate));
+                if (chain.isEmpty()) {
+                    throw new IllegalArgumentException("sslcert has no certificate (expected: a PEM file)");
+                }
+                customizer = context -> context.keyManager(secret, chain);
+            } else {
+                builder.sslCert(certificate).sslKey(key).sslPassword(parameters.get("sslpassword"));
+            }
         }
         if (parameters.containsKey("ssl_min_protocol_version") || parameters.containsKey("ssl_max_protocol_version")) {
             int min = TLS_VERSIONS.indexOf(parameters.getOrDefault("ssl_min_protocol_version", "TLSv1.2"));
@@ -116,7 +137,17 @@ final class ConnectionParameters {
                         "ssl_min_protocol_version and ssl_max_protocol_version allow no version"
                                 + " (expected: TLSv1.2 or TLSv1.3)");
             }
-            builder.sslContextBuilderCustomizer(context -> context.protocols(TLS_VERSIONS.subList(min, max + 1)));
+            customizer = customizer.andThen(context -> context.protocols(TLS_VERSIONS.subList(min, max + 1)));
+        }
+        builder.sslContextBuilderCustomizer(customizer);
+    }
+
+    /** Empty if there is no such file: the driver also looks on the class path, and reports what it cannot find. */
+    private static String text(String file) {
+        try {
+            return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return "";
         }
     }
 

@@ -7,6 +7,7 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.testkit.component.Calls;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -107,6 +108,27 @@ class RabbitRedeliveryTests extends RabbitFixture {
         eventually(() -> assertThat(received).hasSize(301));
         assertThat(received.stream().skip(1).map(Integer::valueOf)).isSorted();
         assertThat(active).hasSize(2);
+    }
+
+    /** A single active consumer starts again to get past a failing key, and once more afterwards. */
+    @Test
+    void a_subscription_that_starts_again_frees_the_messages_that_it_held() throws Exception {
+        MessageBroker broker = open(Map.of("prefetchCount", "10"));
+        List<WeakReference<BrokerMessage>> seen = new CopyOnWriteArrayList<>();
+        subscribe(broker, request("freed", Map.of("singleActiveConsumer", "true")), message -> {
+            seen.add(new WeakReference<>(message));
+            return handle(message);
+        });
+        awaitConsumers("freed", 1);
+
+        publishAll(broker, "freed", 20, number -> "same");
+        await(broker.publish(message("freed", "other", "other")));
+        eventually(() -> assertThat(received).contains("other"));
+
+        eventually(() -> {
+            System.gc();
+            assertThat(seen.get(0).get()).isNull();
+        });
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,7 @@ final class Consumption {
     private volatile int nextPrefetch;
 
     // These belong to tasks of the connection.
+    private @Nullable Consumption previous;
     private @Nullable Channel channel;
     private @Nullable Unsettled unsettled;
     private @Nullable QuorumReturns returns;
@@ -71,12 +73,13 @@ final class Consumption {
     private int prefetch;
     private boolean wasBlocked;
 
-    private Consumption(Setup setup, int leastPrefetch) {
+    private Consumption(Setup setup, @Nullable Consumption previous) {
         this.setup = setup;
+        this.previous = previous;
         this.connection = setup.topology().connection();
         this.settings = setup.topology().settings();
         this.delivery = settings.delivery(setup.request());
-        this.prefetch = Math.max(leastPrefetch, settings.prefetch(delivery));
+        this.prefetch = Math.max(previous == null ? 0 : previous.nextPrefetch, settings.prefetch(delivery));
         this.handling =
                 new Handling(settings, setup.request(), setup.handler(), setup.time(), this::settle, this::changed);
         this.engine = new DeliveryEngine<>(
@@ -85,31 +88,36 @@ final class Consumption {
 
     /** Ends when the subscription was stopped and its handlers have finished, or fails when the connection is lost. */
     static Mono<Void> run(Setup setup) {
-        return run(setup, 0, null);
-    }
-
-    private static Mono<Void> run(Setup setup, int leastPrefetch, @Nullable Consumption previous) {
+        // A loop, since a recursion would keep each former consumption and its messages in memory.
         return Mono.usingWhen(
-                Mono.fromSupplier(() -> new Consumption(setup, leastPrefetch)),
-                consumption -> consumption.deliver(previous),
-                consumption -> consumption.connection.call(() -> {
-                    consumption.close();
+                Mono.fromSupplier(() -> new AtomicReference<>(new Consumption(setup, null))),
+                current -> Mono.defer(
+                                () -> Objects.requireNonNull(current.get()).deliver())
+                        .repeat(() -> Objects.requireNonNull(current.get()).startAgain(current))
+                        .then(),
+                current -> setup.topology().connection().call(() -> {
+                    Objects.requireNonNull(current.get()).close();
                     return null;
                 }));
     }
 
-    private Mono<Void> deliver(@Nullable Consumption previous) {
+    /** Puts the successor in the place of this one, if there is to be one. */
+    private boolean startAgain(AtomicReference<Consumption> current) {
+        if (nextPrefetch == 0 || handling.isStopping()) {
+            return false;
+        }
+        current.set(new Consumption(setup, this));
+        return true;
+    }
+
+    private Mono<Void> deliver() {
         background.add(setup.request().stop().subscribe(done -> {}, error -> {}, handling::stop));
         execute(() -> {
             start();
             // Only now, or an auto-delete queue would be without a consumer.
-            if (previous != null) {
-                previous.close();
-            }
+            closePrevious();
         });
-        return Mono.firstWithSignal(lost.asMono(), engine.run())
-                .then(Mono.defer(() ->
-                        nextPrefetch == 0 || handling.isStopping() ? Mono.empty() : run(setup, nextPrefetch, this)));
+        return Mono.firstWithSignal(lost.asMono(), engine.run());
     }
 
     private interface Task {
@@ -157,8 +165,17 @@ final class Consumption {
     /** Returns what is not settled to the queue. */
     private void close() throws IOException {
         background.dispose();
+        closePrevious();
         if (channel != null) {
             channel.abort();
+        }
+    }
+
+    private void closePrevious() throws IOException {
+        Consumption former = previous;
+        previous = null;
+        if (former != null) {
+            former.close();
         }
     }
 

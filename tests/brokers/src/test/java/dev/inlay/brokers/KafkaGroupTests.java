@@ -154,6 +154,48 @@ class KafkaGroupTests {
         eventually(() -> assertThat(received).contains("added 4"));
     }
 
+    /** The members of 9b05492e notice an added partition after up to five minutes, and go on in the others meanwhile. */
+    @Test
+    void an_upgraded_group_gets_all_messages_of_a_partition_that_its_members_had_not_noticed() throws Exception {
+        MessageBroker broker = open(TimeSource.system());
+        try (Admin admin = admin()) {
+            admin.createTopics(List.of(new NewTopic("unnoticed", 2, (short) 1)))
+                    .all()
+                    .get();
+            produce("unnoticed", "handled", 0, Duration.ofHours(1));
+            produce("unnoticed", "added", 1, Duration.ofMinutes(5));
+            produce("unnoticed", "handled", 0, Duration.ofMinutes(1));
+            admin.alterConsumerGroupOffsets(
+                            "upgraded", Map.of(new TopicPartition("unnoticed", 0), new OffsetAndMetadata(2)))
+                    .all()
+                    .get();
+        }
+        assertThat(await(broker.countWaiting("unnoticed", "upgraded"))).isEqualTo(1);
+
+        List<String> received = new CopyOnWriteArrayList<>();
+        subscribe(broker, "unnoticed", "upgraded", received);
+
+        eventually(() -> assertThat(received).containsExactly("added 1"));
+    }
+
+    @Test
+    void a_group_that_is_taken_over_gets_no_old_messages_of_a_topic_whose_partitions_are_all_new() throws Exception {
+        try (Admin admin = admin()) {
+            admin.createTopics(List.of(new NewTopic("young", 2, (short) 1)))
+                    .all()
+                    .get();
+            produce("young", "old", 0, Duration.ofMinutes(3));
+            produce("young", "old", 1, Duration.ofMinutes(3));
+            produce("young", "handled", 0, Duration.ofMinutes(1));
+            admin.alterConsumerGroupOffsets("early", Map.of(new TopicPartition("young", 0), new OffsetAndMetadata(2)))
+                    .all()
+                    .get();
+        }
+
+        assertThat(await(open(TimeSource.system()).countWaiting("young", "early")))
+                .isZero();
+    }
+
     @Test
     void dead_letters_are_kept_while_those_of_another_topic_are_taken() {
         MessageBroker broker = open(TimeSource.system());

@@ -1,5 +1,6 @@
 package dev.inlay.component.kafka;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,9 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** Reads and writes the offsets of consumer groups. Methods block. Thread-safe. */
 final class GroupOffsets {
+
+    /** From the refresh of a member's metadata until the group has an offset in an added partition. */
+    private static final Duration REBALANCE_TIME = Duration.ofMinutes(1);
 
     private final Admin admin;
     private final KafkaSettings settings;
@@ -85,11 +89,11 @@ final class GroupOffsets {
         Beginning beginning = committed.values().stream()
                 .flatMap(offset -> Beginning.of(offset).stream())
                 .reduce(Beginning::earliest)
-                .orElseGet(() -> new Beginning(
-                        partitions.size(),
-                        settings.startsWithOldest() || others.isEmpty()
-                                ? 0
-                                : committed.isEmpty() ? since.toEpochMilli() : oldestHandled(starts)));
+                .orElseGet(() -> settings.startsWithOldest() || others.isEmpty()
+                        ? new Beginning(partitions.size(), 0)
+                        : committed.isEmpty()
+                                ? new Beginning(partitions.size(), since.toEpochMilli())
+                                : takenOver(partitions, starts));
         // The ends first: a message that is published between these calls must not be left out.
         Map<TopicPartition, Long> ends = offsets(others, OffsetSpec.latest());
         Map<TopicPartition, Long> firsts = offsets(others, OffsetSpec.earliest());
@@ -100,6 +104,28 @@ final class GroupOffsets {
                 beginning.start(
                         partition.partition(), firsts.getOrDefault(partition, 0L), end, newest.get(partition))));
         return new Starts(beginning, starts, committed.isEmpty());
+    }
+
+    /**
+     * The beginning of a group whose offsets do not state it, and are missing in some partitions. Those may have been added just
+     * now: members notice that only when they refresh their metadata, and go on in the others meanwhile.
+     */
+    private Beginning takenOver(Set<TopicPartition> partitions, Map<TopicPartition, Long> committed) {
+        long handled = oldestHandled(committed);
+        long unnoticed =
+                handled - settings.metadataMaxAge().plus(REBALANCE_TIME).toMillis();
+        boolean wereAdded = unnoticed > 0
+                && committed.keySet().stream().allMatch(partition -> partition.partition() < committed.size())
+                && onlySomeAreOlder(partitions, committed.keySet(), unnoticed);
+        return new Beginning(wereAdded ? committed.size() : partitions.size(), handled);
+    }
+
+    /** Whether the topic had records before this time, and in no other partitions than {@code some}. */
+    private boolean onlySomeAreOlder(Set<TopicPartition> partitions, Set<TopicPartition> some, long millis) {
+        Map<TopicPartition, Long> before = offsets(partitions, OffsetSpec.latest());
+        before.putAll(offsets(partitions, OffsetSpec.forTimestamp(millis)));
+        before.values().removeIf(count -> count == 0);
+        return !before.isEmpty() && some.containsAll(before.keySet());
     }
 
     /**

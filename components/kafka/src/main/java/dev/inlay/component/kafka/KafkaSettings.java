@@ -44,6 +44,9 @@ final class KafkaSettings {
     /** For each partition of a bulk subscription, whose batches would otherwise end at one fetch. */
     private static final long BULK_BYTES = 8 << 20;
 
+    /** That of Kafka's clients. */
+    private static final Duration DEFAULT_METADATA_MAX_AGE = Duration.ofMinutes(5);
+
     /** Fields that have no counterpart. They are accepted, so that Dapr's manifests work unchanged. */
     private static final List<MetadataField> IGNORED = List.of(
             MetadataField.string("version"),
@@ -146,6 +149,13 @@ final class KafkaSettings {
             }
         }
         return appId;
+    }
+
+    /** How long a client may take to notice an added partition. */
+    Duration metadataMaxAge() {
+        return common.get(CommonClientConfigs.METADATA_MAX_AGE_CONFIG) instanceof Integer millis
+                ? Duration.ofMillis(millis)
+                : DEFAULT_METADATA_MAX_AGE;
     }
 
     boolean startsWithOldest() {

@@ -21,6 +21,7 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -278,6 +279,11 @@ final class Actors implements RawActorClient {
     @Override
     public List<StuckTurn> stuckTurns() {
         return active.stuckTurns();
+    }
+
+    @Override
+    public Map<ActorLocation, Set<String>> members() {
+        return placement.members();
     }
 
     @Override

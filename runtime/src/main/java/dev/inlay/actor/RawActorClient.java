@@ -4,11 +4,13 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.placement.ActorLocation;
 import dev.inlay.scheduler.Job;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -119,4 +121,9 @@ public interface RawActorClient {
 
     /** The state of this instance's actor runtime, for the metadata APIs. */
     ActorRuntimeStatus status();
+
+    /** The instances in the placement table, with the actor types that each hosts. Empty if there is no table. */
+    default Map<ActorLocation, Set<String>> members() {
+        return Map.of();
+    }
 }

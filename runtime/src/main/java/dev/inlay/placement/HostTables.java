@@ -60,7 +60,8 @@ final class HostTables {
     }
 
     /** Where an actor belongs; null if no host has its type. */
-    @Nullable ActorLocation find(String type, String id) {
+    @Nullable
+    ActorLocation find(String type, String id) {
         TypeHosts hosts = types.get(type);
         return hosts == null ? null : hosts.hosts().get(hosts.ring().owner(id));
     }
@@ -89,6 +90,15 @@ final class HostTables {
                 .filter(host -> !host.isLocal())
                 .forEach(host -> others.add(host.address())));
         return others;
+    }
+
+    /** The types of each host. */
+    Map<ActorLocation, Set<String>> members() {
+        Map<ActorLocation, Set<String>> members = new HashMap<>();
+        types.forEach((type, hosts) -> hosts.hosts().values().forEach(host -> members.computeIfAbsent(
+                        host, first -> new HashSet<>())
+                .add(type)));
+        return members;
     }
 
     /** The types for which other hosts may be responsible than in an earlier version. */

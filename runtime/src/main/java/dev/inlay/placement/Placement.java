@@ -43,7 +43,8 @@ public interface Placement {
     Mono<Void> host(Set<String> types);
 
     /** The location of an actor; null if {@link #locate} has to wait for it. */
-    @Nullable ActorLocation find(String type, String id);
+    @Nullable
+    ActorLocation find(String type, String id);
 
     /** The location of an actor. Waits while it is not known; empty if no instance hosts the type. */
     Mono<ActorLocation> locate(String type, String id);
@@ -68,6 +69,11 @@ public interface Placement {
     /** Whether another instance is known to host one of these types. */
     default boolean hasOtherHosts(Set<String> types) {
         return false;
+    }
+
+    /** The instances in the placement table, with the actor types that each hosts. Empty if there is no table. */
+    default Map<ActorLocation, Set<String>> members() {
+        return Map.of();
     }
 
     /** Whether actors can be located. */

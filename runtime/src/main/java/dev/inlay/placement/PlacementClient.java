@@ -10,6 +10,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -210,6 +211,11 @@ public final class PlacementClient implements Placement {
     @Override
     public boolean hasOtherHosts(Set<String> types) {
         return types.stream().anyMatch(directory.view().tables()::hasOtherHost);
+    }
+
+    @Override
+    public Map<ActorLocation, Set<String>> members() {
+        return directory.view().tables().members();
     }
 
     @Override

@@ -119,6 +119,20 @@ class PlacementClientTests {
     }
 
     @Test
+    void theMembersAreTheHostsInTheTables() throws Exception {
+        StreamObserver<PlacementOrder> stream = service.stream();
+        service.message();
+        assertThat(placement.members()).isEmpty();
+
+        change(stream, 1, Map.of("Cart", List.of(SELF, OTHER), "Basket", List.of(OTHER)));
+
+        assertThat(placement.members())
+                .isEqualTo(Map.of(
+                        new ActorLocation(PeerAddress.parse(SELF), "app", true), Set.of("Cart"),
+                        new ActorLocation(PeerAddress.parse(OTHER), "app", false), Set.of("Cart", "Basket")));
+    }
+
+    @Test
     void aChangeIsAcknowledgedWhenActorsThatMoveAwayAreDeactivated() throws Exception {
         StreamObserver<PlacementOrder> stream = service.stream();
         service.message();

@@ -1,0 +1,45 @@
+package dev.inlay.spring.internal.actuator;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.time.TimeSource;
+import java.util.Arrays;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** {@link AutoConfiguration Auto-configuration} for the endpoint {@code inlay}, if Actuator exposes it. */
+@AutoConfiguration(afterName = "dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
+@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+@ConditionalOnBean(InlayRuntime.class)
+public class InlayEndpointAutoConfiguration {
+
+    @Bean
+    @ConditionalOnAvailableEndpoint
+    @Conditional(IdIsFree.class)
+    InlayEndpoint inlayRuntimeEndpoint(InlayRuntime runtime) {
+        return new InlayEndpoint(runtime, TimeSource.system());
+    }
+
+    /** An application that has an endpoint with this id keeps it; with two, it would not start. */
+    static final class IdIsFree implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            ConfigurableListableBeanFactory beans = context.getBeanFactory();
+            return beans == null
+                    || Arrays.stream(beans.getBeanDefinitionNames())
+                            .filter(name -> !beans.getBeanDefinition(name).isAbstract())
+                            .map(name -> beans.findAnnotationOnBean(name, Endpoint.class, false))
+                            .noneMatch(endpoint ->
+                                    endpoint != null && endpoint.id().equals(InlayEndpoint.ID));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The Actuator endpoint. Not API. */
+@NullMarked
+package dev.inlay.spring.internal.actuator;
+
+import org.jspecify.annotations.NullMarked;

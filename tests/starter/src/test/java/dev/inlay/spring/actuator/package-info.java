@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.actuator;
+
+import org.jspecify.annotations.NullMarked;

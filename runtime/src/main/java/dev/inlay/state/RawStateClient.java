@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -68,4 +69,12 @@ public interface RawStateClient {
      * {@link StateFeature#KEYS_LIKE}.
      */
     Mono<List<String>> keys(String beginning, int limit);
+
+    /**
+     * All keys of the application's own values that begin with a text, in any order, as the subscriber requests them. A Resiliency
+     * policy does not apply, since the subscriber determines how long this takes. Requires {@link StateFeature#KEYS_LIKE}.
+     */
+    default Flux<String> scanKeys(String beginning) {
+        return Flux.error(new UnsupportedOperationException("scanning keys"));
+    }
 }

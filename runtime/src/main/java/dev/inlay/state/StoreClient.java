@@ -277,6 +277,21 @@ final class StoreClient implements RawStateClient {
         });
     }
 
+    @Override
+    public Flux<String> scanKeys(String beginning) {
+        Request request = new Request("keys", beginning, StateError.GET, this::readFailed);
+        return stores.call(name, request.operation(), request::failed, ready -> {
+                    KeyPrefix prefix = settings.of(ready.context()).prefix();
+                    String start = prefix.addToBeginning(beginning);
+                    return Mono.just(ready.component()
+                            .keysLike(StateStore.beginningWith(start))
+                            .filter(key -> key.startsWith(start) && prefix.isOfApplication(key))
+                            .map(prefix::remove)
+                            .onErrorMap(request::failed));
+                })
+                .flatMapMany(Function.identity());
+    }
+
     /** A store can have more keys than fit into memory. */
     private static void keepFirst(NavigableSet<String> first, String key, int limit) {
         first.add(key);

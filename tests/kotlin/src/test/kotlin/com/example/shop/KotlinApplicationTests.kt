@@ -13,6 +13,7 @@ import dev.inlay.job.JobClient
 import dev.inlay.job.JobOptions
 import dev.inlay.pubsub.PublishClient
 import dev.inlay.pubsub.Topic
+import dev.inlay.spring.data.EnableStateRepositories
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.ConcurrentHashMap
@@ -41,12 +42,14 @@ import org.springframework.cache.annotation.EnableCaching
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager
 import org.springframework.context.ApplicationContext
 import org.springframework.context.annotation.Bean
+import org.springframework.dao.OptimisticLockingFailureException
 import org.springframework.stereotype.Component
 
 private val LIMIT = Duration.ofSeconds(60)
 
 @SpringBootApplication
 @EnableCaching
+@EnableStateRepositories
 class ShopApplication {
 
     @Bean
@@ -175,6 +178,17 @@ class KotlinApplicationTests(@Autowired private val beans: ApplicationContext) {
 
     private fun assertEntry(name: String, value: Any) {
         assertThat(beans.getBean(Journal::class.java).entry(name)).succeedsWithin(LIMIT).isEqualTo(value)
+    }
+
+    @Test
+    fun `a repository gives a data class its id and version`() {
+        val books = beans.getBean(Books::class.java)
+        val first = books.save(Book(title = "Draft"))
+        val second = books.save(first.copy(title = "Final"))
+
+        assertThat(books.findByTitle("Final")).isEqualTo(second)
+        assertThat(books.findByTitle("Draft")).isNull()
+        assertThrows<OptimisticLockingFailureException> { books.save(first) }
     }
 
     @Test

@@ -1,0 +1,41 @@
+package dev.inlay.spring.data;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.codec.JsonCodec;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.data.repository.Repository;
+import org.springframework.data.repository.core.support.RepositoryFactoryBeanSupport;
+import org.springframework.data.repository.core.support.RepositoryFactorySupport;
+
+/** Creates the bean of one repository. */
+final class StateRepositoryFactoryBean<R extends Repository<T, I>, T, I> extends RepositoryFactoryBeanSupport<R, T, I> {
+
+    private String store = "";
+    private @Nullable BeanFactory beans;
+
+    StateRepositoryFactoryBean(Class<? extends R> repositoryInterface) {
+        super(repositoryInterface);
+    }
+
+    public void setStore(String store) {
+        this.store = store;
+    }
+
+    @Override
+    public void setBeanFactory(BeanFactory beanFactory) {
+        super.setBeanFactory(beanFactory);
+        this.beans = beanFactory;
+    }
+
+    @Override
+    protected RepositoryFactorySupport createRepositoryFactory() {
+        BeanFactory factory = Objects.requireNonNull(beans);
+        InlayRuntime runtime = factory.getBean(InlayRuntime.class);
+        String given = factory.getBean(Environment.class).resolveRequiredPlaceholders(store);
+        String name = given.isEmpty() ? runtime.state().storeName() : given;
+        return new StateRepositoryFactory(new BlockingStore(runtime, name), factory.getBean(JsonCodec.class));
+    }
+}

@@ -1,0 +1,8 @@
+package dev.inlay.spring.data;
+
+import java.util.List;
+
+interface Tickets extends StateRepository<Ticket, String> {
+
+    List<Ticket> findByOwnerOrderByVotesDesc(String owner);
+}

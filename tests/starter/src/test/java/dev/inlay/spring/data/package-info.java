@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.data;
+
+import org.jspecify.annotations.NullMarked;

@@ -76,14 +76,17 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
             return 0
             """;
 
-    /** Lets others take over the messages of a consumer immediately. Without messages, the consumer is deleted. */
+    /**
+     * Lets others take over a page of a consumer's messages immediately, and returns its last id if it was full. Without messages, the
+     * consumer is deleted.
+     */
     private static final String LEAVE = """
-            local pending = redis.call('XPENDING', KEYS[1], ARGV[1], '-', '+', 1000000, ARGV[2])
+            local pending = redis.call('XPENDING', KEYS[1], ARGV[1], ARGV[4], '+', ARGV[5], ARGV[2])
             for _, message in ipairs(pending) do
               redis.call('XCLAIM', KEYS[1], ARGV[1], ARGV[2], 0, message[1], 'IDLE', ARGV[3], 'JUSTID')
             end
-            if #pending == 0 then redis.call('XGROUP', 'DELCONSUMER', KEYS[1], ARGV[1], ARGV[2]) end
-            return 0
+            if #pending == 0 and ARGV[4] == '-' then redis.call('XGROUP', 'DELCONSUMER', KEYS[1], ARGV[1], ARGV[2]) end
+            return #pending == tonumber(ARGV[5]) and pending[#pending][1]
             """;
 
     /** Deletes consumers without messages that have crashed. */
@@ -189,7 +192,17 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
 
     /** Ends a consumer. The messages that it did not acknowledge count as idle for the given time. */
     Mono<Void> leave(String consumer, Duration idle) {
-        return run(LEAVE, List.of(bytes(name), bytes(consumer), millis(idle)));
+        // In pages, since a script blocks the server, and a backlog has no limit.
+        return leave(consumer, idle, "-")
+                .expand(last -> leave(consumer, idle, after(last)))
+                .then();
+    }
+
+    private Mono<String> leave(String consumer, Duration idle, String from) {
+        byte[][] arguments = {bytes(name), bytes(consumer), millis(idle), bytes(from), bytes(Integer.toString(PAGE))};
+        return link.call(commands ->
+                        commands.<byte[]>eval(LEAVE, ScriptOutputType.VALUE, new String[] {topic}, arguments))
+                .map(last -> new String(last, StandardCharsets.US_ASCII));
     }
 
     /** Deletes consumers that have neither messages nor read for some time. */

@@ -54,6 +54,7 @@ final class KeyBacklogs {
             Comparator.<Backlog>comparingLong(backlog -> backlog.due).thenComparing(backlog -> backlog.shelf));
     private Sinks.Empty<Void> scheduleChange = Sinks.empty();
     private long bytes;
+    private volatile boolean isDenied;
 
     private static final class Backlog {
 
@@ -96,9 +97,14 @@ final class KeyBacklogs {
         this.origin = time.nanoTime();
     }
 
-    /** Whether the key has a backlog, or there is memory for another one. */
+    /** Must complete before the first event is read. Where Redis denies shelves, the events of all keys wait in the engine. */
+    Mono<Void> open() {
+        return consumer.canShelve().doOnNext(can -> isDenied = !can).then();
+    }
+
+    /** Whether the key has a backlog, or there can be another one. */
     synchronized boolean accepts(String key) {
-        return bytes < MAX_BYTES || backlogs.containsKey(key);
+        return !isDenied && (bytes < MAX_BYTES || backlogs.containsKey(key));
     }
 
     /** Gives events to the engine, or puts them on the shelves of their keys. */

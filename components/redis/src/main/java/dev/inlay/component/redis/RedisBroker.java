@@ -111,6 +111,7 @@ final class RedisBroker implements MessageBroker {
                     if (DeadLetterMetadata.isDeadLetter(message.metadata())
                             || deadLetterTopics.contains(message.topic())) {
                         return trimDeadLetters(message.topic())
+                                .onErrorComplete(RedisFailures::isDenied)
                                 .then(opened.run(commands -> commands.xadd(message.topic(), new XAddArgs(), fields)));
                     }
                     return opened.run(commands -> commands.xadd(message.topic(), trimming(), fields));

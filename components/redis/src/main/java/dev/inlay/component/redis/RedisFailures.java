@@ -124,6 +124,12 @@ final class RedisFailures {
         return reply.startsWith("READONLY") || reply.startsWith("MASTERDOWN");
     }
 
+    /** Whether the server lacks the command, or the user the permission for it. */
+    static boolean isDenied(Throwable error) {
+        String reply = reply(error);
+        return reply.startsWith("NOPERM") || reply.startsWith("ERR unknown command");
+    }
+
     /** Whether the failure of one write shows that the server accepts none, unlike a missing permission for its key. */
     static boolean preventsWrites(Throwable error) {
         return !(error instanceof RedisCommandExecutionException)

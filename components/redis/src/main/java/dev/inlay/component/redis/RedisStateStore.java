@@ -64,7 +64,7 @@ final class RedisStateStore implements StateStore {
 
     private volatile @Nullable Opened opened;
 
-    /** False while a store that was opened on a replica only reads, which is healthy. */
+    /** False while a store that may have been opened on a replica only reads, which is healthy. */
     private volatile boolean needsPrimary;
 
     /** @param shared client resources that stay open; null to make some */
@@ -99,7 +99,7 @@ final class RedisStateStore implements StateStore {
                         .map(server -> new Opened(server, link, new StrongWrites(link, settings)))
                         .onErrorResume(error -> link.close().then(Mono.error(error))))
                 .doOnNext(complete -> {
-                    needsPrimary = isCluster() || !complete.server().isReplica();
+                    needsPrimary = isCluster() || complete.server().isPrimary();
                     opened = complete;
                 })
                 .onErrorMap(failures::notConnected)

@@ -14,23 +14,23 @@ import reactor.core.publisher.Mono;
 /**
  * The features of a server when the store was opened.
  *
- * @param isReplica whether it replicates another server
+ * @param isPrimary whether it is known to be a primary
  * @param json whether it supports RedisJSON
  */
-record ServerProfile(boolean isReplica, boolean json) {
+record ServerProfile(boolean isPrimary, boolean json) {
 
     private static final Pattern REPLICAS = Pattern.compile("^connected_slaves:(\\d+)", Pattern.MULTILINE);
 
     /** Reads the features. A user without the permission gets a profile without any; everything else works. */
     static Mono<ServerProfile> read(RedisConnection link) {
-        Mono<Boolean> isReplica = replication(link).map(info -> info.contains("role:slave"));
+        Mono<Boolean> isPrimary = replication(link).map(info -> info.contains("role:master"));
         Mono<Boolean> json = link.send(() -> RedisConnection.command(
                         CommandType.COMMAND,
                         new ArrayOutput<>(RedisConnection.CODEC),
                         new CommandArgs<>(RedisConnection.CODEC).add("INFO").add("JSON.GET")))
                 .map(ServerProfile::describesCommand)
                 .onErrorReturn(RedisCommandExecutionException.class, false);
-        return Mono.zip(isReplica, json, ServerProfile::new);
+        return Mono.zip(isPrimary, json, ServerProfile::new);
     }
 
     /** The number of replicas that are connected now; 0 for a user without the permission. */

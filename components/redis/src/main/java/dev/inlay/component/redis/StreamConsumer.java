@@ -185,6 +185,8 @@ final class StreamConsumer {
         return pending.stream()
                 .filter(message -> message.getMsSinceLastDelivery() >= timeout)
                 .filter(message -> !shelves.contains(message.getConsumer()))
+                // Reading is about to return these, and a second way to the handler would change their order.
+                .filter(message -> !(isCatchingUp && message.getConsumer().equals(name)))
                 .map(PendingMessage::getId)
                 .filter(id -> !unfinished.contains(id))
                 .toList();
@@ -214,6 +216,15 @@ final class StreamConsumer {
         String shelf = name + "/" + shelfNumbers.incrementAndGet();
         shelves.add(shelf);
         return shelf;
+    }
+
+    /** False if Redis denies the commands that shelves need. */
+    Mono<Boolean> canShelve() {
+        // No message has this id, so nothing is claimed.
+        return Flux.just(group.pendingOf(name, 1), group.claim(name, List.of("0-0"), Duration.ZERO))
+                .concatMap(command ->
+                        command.thenReturn(false).onErrorResume(error -> Mono.just(RedisFailures.isDenied(error))))
+                .all(isDenied -> !isDenied);
     }
 
     /** Moves unfinished messages to a shelf. */

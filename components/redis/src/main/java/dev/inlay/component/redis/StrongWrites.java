@@ -5,9 +5,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -18,6 +21,8 @@ import reactor.core.publisher.Mono;
  */
 final class StrongWrites {
 
+    private static final Logger LOG = LoggerFactory.getLogger(StrongWrites.class);
+
     /** As in Dapr, a replica that takes longer does not fail the write. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
@@ -25,6 +30,7 @@ final class StrongWrites {
     private final RedisConnectionSettings settings;
     private final long waitMillis;
     private final Batcher<Write> batches;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** Opened by the first batch. */
     private volatile @Nullable RedisConnection own;
@@ -86,6 +92,18 @@ final class StrongWrites {
                 .then();
     }
 
+    /** Like a replica that is late, a server that denies {@code WAIT} does not fail the write. */
+    private boolean cannotWait(Throwable error) {
+        boolean isDenied = RedisFailures.isDenied(error);
+        if (isDenied && hasWarned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "Writes with strong consistency do not wait for the replicas of Redis at {}; allow the command WAIT: {}",
+                    settings.address(),
+                    RedisFailures.cause(error));
+        }
+        return isDenied;
+    }
+
     /** The replication of one batch on one primary. Replicas come and go, so each batch counts them. */
     private final class Replication {
 
@@ -97,6 +115,7 @@ final class StrongWrites {
             this.confirmed = replicas.filter(count -> count > 0)
                     .flatMap(count -> primary.flatMap(
                             node -> node.run(commands -> commands.waitForReplication(count, waitMillis))))
+                    .onErrorComplete(StrongWrites.this::cannotWait)
                     .cache();
         }
     }

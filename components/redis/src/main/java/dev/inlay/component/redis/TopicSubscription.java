@@ -82,7 +82,8 @@ final class TopicSubscription implements EventSource<StreamEvent> {
     Mono<Void> run() {
         Mono<Void> earlier = Mono.when(redeliveredMessages(), engine.whileRoom(backlogs.readNext()))
                 .takeUntilOther(request.stop());
-        Mono<Void> reading = Mono.when(newMessages(), earlier).doOnSuccess(done -> engine.drain());
+        Mono<Void> reading =
+                backlogs.open().then(Mono.when(newMessages(), earlier)).doOnSuccess(done -> engine.drain());
         return Mono.using(
                 () -> request.stop().subscribe(done -> {}, error -> {}, this::stop),
                 stopping -> Mono.when(engine.run(), reading)

@@ -9,14 +9,19 @@ import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import io.lettuce.core.Consumer;
+import io.lettuce.core.Limit;
+import io.lettuce.core.Range;
+import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.StreamMessage;
 import io.lettuce.core.XAddArgs;
 import io.lettuce.core.XClaimArgs;
 import io.lettuce.core.XGroupCreateArgs;
 import io.lettuce.core.XReadArgs.StreamOffset;
+import io.lettuce.core.models.stream.PendingMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -262,6 +267,76 @@ class RedisBrokerTests {
             eventually(() -> assertThat(second.received).containsExactlyElementsOf(numbers(100)));
             eventually(() -> assertThat(pending()).isZero());
         }
+    }
+
+    @Test
+    void the_backlog_of_an_instance_that_crashed_stays_in_order_however_long_the_next_one_needs() throws IOException {
+        String[] single = {
+            "singleActiveConsumer", "true", "queueDepth", "5", "processingTimeout", "1h", "redeliverInterval", "1ms"
+        };
+        Sinks.Empty<Void> resumed = Sinks.empty();
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        try (TcpProxy proxy = TcpProxy.to(redis().port());
+                BrokerClient first = BrokerClient.open("127.0.0.1:" + proxy.port(), single);
+                BrokerClient second = BrokerClient.open(redis().address(), single)) {
+            numbers(300).forEach(this::publishWithKey);
+            publish("no key");
+            first.subscribe(topic, RedisBrokerTests::failingWithKey);
+            eventually(() -> assertThat(first.received).containsExactly("no key"));
+            eventually(() -> assertThat(pending()).isEqualTo(300));
+
+            // Redis hears no more of it, and its lease ends.
+            proxy.close();
+            redis().commands().del("inlay:active:" + BrokerClient.GROUP + ":" + topic);
+            second.subscribe(topic, message -> {
+                hasBegun.set(true);
+                return resumed.asMono();
+            });
+            eventually(() -> assertThat(hasBegun).isTrue());
+            age(Duration.ofHours(2));
+            resumed.tryEmitEmpty();
+
+            eventually(() -> assertThat(second.received).hasSize(300));
+            assertThat(second.received).containsExactlyElementsOf(numbers(300));
+        }
+    }
+
+    @Test
+    void an_instance_that_stops_gives_back_a_backlog_of_many_pages() {
+        try (BrokerClient client = BrokerClient.open(redis().address(), "processingTimeout", "1h")) {
+            redis().commands()
+                    .eval(
+                            "for i = 1, 2500 do redis.call('XADD', KEYS[1], '*', 'data', i, 'metadata', ARGV[1]) end",
+                            ScriptOutputType.VALUE,
+                            new String[] {topic},
+                            "{\"partitionKey\":\"ann\"}");
+            publish("no key");
+            client.subscribe(topic, RedisBrokerTests::failingWithKey);
+            eventually(() -> assertThat(client.received).containsExactly("no key"));
+
+            client.stop();
+
+            eventually(() -> assertThat(client.hasStopped()).isTrue());
+            assertThat(allPending())
+                    .hasSize(2500)
+                    .allMatch(message -> message.getSinceLastDelivery().toHours() >= 1);
+        }
+    }
+
+    /** Makes it look as if nobody had worked on the pending messages for so long. */
+    private void age(Duration idle) {
+        for (PendingMessage message : allPending()) {
+            redis().commands()
+                    .xclaim(
+                            topic,
+                            Consumer.from(BrokerClient.GROUP, message.getConsumer()),
+                            new XClaimArgs().idle(idle).justid(),
+                            message.getId());
+        }
+    }
+
+    private List<PendingMessage> allPending() {
+        return redis().commands().xpending(topic, BrokerClient.GROUP, Range.create("-", "+"), Limit.from(10_000));
     }
 
     @Test

@@ -31,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -220,6 +222,30 @@ class RedisClusterTests {
                     await().atMost(LIMIT).until(subscriber::hasStopped);
                 }
             }
+        }
+    }
+
+    @Test
+    void a_failing_key_holds_up_no_other_and_catches_up_in_order() {
+        AtomicBoolean isBroken = new AtomicBoolean(true);
+        List<String> texts = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
+        try (BrokerClient client = BrokerClient.open(
+                left().address(), "redisType", "cluster", "queueDepth", "5", "processingTimeout", "1h")) {
+            for (String text : texts) {
+                run(client.broker().publish(new BrokerMessage("t", text.getBytes(UTF_8), Map.of("partitionKey", "a"))));
+            }
+            run(client.broker().publish(new BrokerMessage("t", "no key".getBytes(UTF_8), Map.of())));
+            client.subscribe(
+                    "t",
+                    message -> message.key() != null && isBroken.get()
+                            ? Mono.error(new IllegalStateException("not now"))
+                            : Mono.empty());
+            await().atMost(LIMIT).until(() -> client.received.remove("no key"));
+
+            isBroken.set(false);
+
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(client.received).isEqualTo(texts));
         }
     }
 }

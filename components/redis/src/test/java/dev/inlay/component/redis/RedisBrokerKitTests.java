@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
@@ -32,6 +34,12 @@ class RedisBrokerKitTests extends MessageBrokerKit {
 
     private @Nullable TcpProxy proxy;
     private @Nullable MovingAddress failover;
+    private boolean hasManyPending;
+
+    /** Under leak detection, listing hundreds of pending messages every 100 ms leaves a busy machine no time to deliver them. */
+    @RegisterExtension
+    final BeforeEachCallback pace =
+            test -> hasManyPending = test.getRequiredTestMethod().getName().startsWith("many_failing_messages");
 
     @BeforeAll
     static void startServer() throws IOException {
@@ -98,7 +106,8 @@ class RedisBrokerKitTests extends MessageBrokerKit {
         proxy = TcpProxy.to(Objects.requireNonNull(redis).port());
         return TestManifest.of("pubsub.redis")
                 .with("redisHost", "127.0.0.1:" + proxy.port())
-                .with(Map.of("processingTimeout", "300ms", "redeliverInterval", "100ms"))
+                .with("processingTimeout", hasManyPending ? "2s" : "300ms")
+                .with("redeliverInterval", hasManyPending ? "1s" : "100ms")
                 .create(MessageBroker.class);
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
 
 /** Finds components by interface and name. Thread-safe and cheap. */
 @InternalApi
@@ -21,6 +22,11 @@ public interface ComponentLookup {
     /** The status of each component, also of those that cannot be used. */
     default List<ComponentStatus> statuses() {
         return List.of();
+    }
+
+    /** Checks whether the backing service of a component responds. Fails if it does not, or if there is no such component. */
+    default Mono<Void> ping(String name) {
+        return Mono.error(() -> notFoundError(Component.class, name));
     }
 
     /**

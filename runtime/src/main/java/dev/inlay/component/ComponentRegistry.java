@@ -222,10 +222,7 @@ public final class ComponentRegistry implements ComponentLookup {
         return statuses;
     }
 
-    /**
-     * Checks whether the backing service of a component responds. Fails if it does not, or if there is no such
-     * component.
-     */
+    @Override
     public Mono<Void> ping(String name) {
         return Mono.defer(() -> component(name).ping());
     }

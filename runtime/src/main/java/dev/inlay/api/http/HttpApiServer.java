@@ -86,6 +86,7 @@ public final class HttpApiServer implements ApiServer {
         RuntimeEndpoints runtime = new RuntimeEndpoints(builder.backend, blocks);
         routes.addAll(runtime.publicRoutes());
         routes.addAll(runtime.protectedRoutes());
+        routes.add(new ComponentHealthEndpoint(builder.backend.components(), builder.time).route());
         blocks.forEach(block -> routes.addAll(block.routes()));
         return handler(builder, errors, routes, new InvokeEndpoint(builder.backend)::answer, false);
     }

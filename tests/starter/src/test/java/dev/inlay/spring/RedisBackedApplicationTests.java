@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.api.ApiServers;
 import dev.inlay.spring.apps.ActuatorClient;
 import dev.inlay.spring.apps.ApplicationLauncher;
 import dev.inlay.spring.apps.StoreApplication;
@@ -28,6 +29,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import reactor.netty.http.client.HttpClient;
 
 /** An application with a Redis state store waits for Redis at startup, and recovers when Redis restarts. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -74,6 +76,11 @@ class RedisBackedApplicationTests {
                                 "--inlay.components.statestore.type=state.redis",
                                 "--inlay.components.statestore.init-timeout=60s",
                                 "--inlay.resources-paths=" + policies,
+                                "--inlay.api.enabled=true",
+                                "--inlay.api.http-port=0",
+                                "--inlay.api.grpc-port=0",
+                                "--inlay.api.metrics-port=0",
+                                "--inlay.internal-grpc-port=0",
                                 "--management.endpoints.web.exposure.include=*",
                                 "--management.endpoint.health.show-details=always",
                                 "--management.health.circuitbreakers.enabled=true",
@@ -157,10 +164,24 @@ class RedisBackedApplicationTests {
             actuator.get(503, "/health/inlay/statestore")
                     .jsonPath("$.details.error")
                     .value(error -> assertThat(String.valueOf(error)).contains("the server is a replica"));
+            assertThat(healthOfTheApi()).startsWith("503 ").contains("\"statestore\":\"DOWN\"");
         } finally {
             redis().commands().replicaofNoOne();
         }
         await("health").atMost(LIMIT).untilAsserted(() -> actuator.get(200, "/health/inlay/statestore"));
+        assertThat(healthOfTheApi()).startsWith("200 ").contains("\"statestore\":\"UP\"");
+    }
+
+    /** What a sidecar reports. */
+    private static String healthOfTheApi() {
+        return HttpClient.newConnection()
+                .remoteAddress(() ->
+                        application().getBean(ApiServers.class).httpAddresses().get(0))
+                .get()
+                .uri("/v1.0-alpha1/components/health")
+                .responseSingle((response, body) ->
+                        body.asString().map(text -> response.status().code() + " " + text))
+                .block(LIMIT);
     }
 
     private static EmbeddedRedis startRedis() throws Exception {

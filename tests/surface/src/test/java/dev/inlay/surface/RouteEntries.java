@@ -3,6 +3,7 @@ package dev.inlay.surface;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.api.ApiBackend;
+import dev.inlay.time.TimeSource;
 import io.grpc.ServerServiceDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,9 @@ final class RouteEntries {
         Object runtime = Internals.create(HTTP + "RuntimeEndpoints", backend, blocks);
         List<Object> routes = new ArrayList<>(Internals.<List<?>>call(runtime, "publicRoutes"));
         routes.addAll(Internals.<List<?>>call(runtime, "protectedRoutes"));
+        routes.add(Internals.call(
+                Internals.create(HTTP + "ComponentHealthEndpoint", backend.components(), TimeSource.system()),
+                "route"));
         for (Object block : blocks) {
             routes.addAll(Internals.<List<?>>call(block, "routes"));
         }

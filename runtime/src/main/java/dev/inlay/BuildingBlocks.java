@@ -7,6 +7,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.invoke.InvokeBlock;
 import dev.inlay.job.JobBlock;
+import dev.inlay.lock.LockBlock;
 import dev.inlay.pubsub.PubsubBlock;
 import dev.inlay.secret.SecretBlock;
 import dev.inlay.state.StateBlock;
@@ -30,6 +31,7 @@ public final class BuildingBlocks {
         return List.of(
                 new StateBlock(defaultStore), //
                 new SecretBlock(),
+                new LockBlock(),
                 new InvokeBlock(),
                 new ActorBlock(),
                 new PubsubBlock(),

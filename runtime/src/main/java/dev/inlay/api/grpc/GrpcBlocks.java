@@ -16,7 +16,7 @@ final class GrpcBlocks {
                 new PublishMethods(backend),
                 new BindingMethods(),
                 new ConfigurationMethods(),
-                new LockMethods(),
+                new LockMethods(backend),
                 new CryptoMethods(),
                 new ActorMethods(backend),
                 new JobMethods(backend),

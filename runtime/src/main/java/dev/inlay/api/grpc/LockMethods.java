@@ -1,30 +1,57 @@
 package dev.inlay.api.grpc;
 
-import dev.inlay.api.internal.MissingFeature;
-import dev.inlay.error.InlayException;
-import dev.inlay.error.LockError;
+import dev.inlay.api.ApiBackend;
+import dev.inlay.lock.RawLockClient;
+import dev.inlay.lock.UnlockStatus;
 import io.dapr.v1.DaprGrpc;
 import io.dapr.v1.DaprLockProtos.TryLockRequest;
+import io.dapr.v1.DaprLockProtos.TryLockResponse;
+import io.dapr.v1.DaprLockProtos.UnlockRequest;
+import io.dapr.v1.DaprLockProtos.UnlockResponse;
+import reactor.core.publisher.Mono;
 
-/** The methods for locks, which are not supported yet. */
+/** The methods for locks. */
 final class LockMethods implements GrpcBlock {
 
-    private final MissingFeature missing = new MissingFeature("distributed locks");
+    private final RawLockClient locks;
+
+    LockMethods(ApiBackend backend) {
+        this.locks = backend.client(RawLockClient.class);
+    }
 
     @Override
     public void addTo(DaprServiceBuilder methods, UnaryHandlers handlers) {
-        NotConfigured notConfigured = new NotConfigured(methods, handlers);
-        notConfigured.add("lock", "v1.0-alpha1", DaprGrpc.getTryLockAlpha1Method(), this::noLock);
-        notConfigured.add("unlock", "v1.0-alpha1", DaprGrpc.getUnlockAlpha1Method(), request -> noStore());
+        methods.add(
+                        new ApiGroup("lock", "v1.0-alpha1"),
+                        DaprGrpc.getTryLockAlpha1Method(),
+                        handlers.of(this::tryLock, TryLockResponse.getDefaultInstance()))
+                .add(
+                        new ApiGroup("unlock", "v1.0-alpha1"),
+                        DaprGrpc.getUnlockAlpha1Method(),
+                        handlers.of(this::unlock, UnlockResponse.getDefaultInstance()));
     }
 
-    private Throwable noStore() {
-        return missing.explain(InlayException.of(LockError.STORE_NOT_CONFIGURED));
+    private Mono<TryLockResponse> tryLock(TryLockRequest request) {
+        return locks.tryLock(
+                        request.getStoreName(),
+                        request.getResourceId(),
+                        request.getLockOwner(),
+                        request.getExpiryInSeconds())
+                .map(isLocked ->
+                        TryLockResponse.newBuilder().setSuccess(isLocked).build());
     }
 
-    private Throwable noLock(TryLockRequest request) {
-        return request.getExpiryInSeconds() > 0
-                ? noStore()
-                : InlayException.of(LockError.EXPIRY_NOT_POSITIVE, request.getStoreName());
+    private Mono<UnlockResponse> unlock(UnlockRequest request) {
+        return locks.unlock(request.getStoreName(), request.getResourceId(), request.getLockOwner())
+                .map(status ->
+                        UnlockResponse.newBuilder().setStatus(convert(status)).build());
+    }
+
+    private static UnlockResponse.Status convert(UnlockStatus status) {
+        return switch (status) {
+            case SUCCESS -> UnlockResponse.Status.SUCCESS;
+            case LOCK_DOES_NOT_EXIST -> UnlockResponse.Status.LOCK_DOES_NOT_EXIST;
+            case LOCK_BELONGS_TO_OTHERS -> UnlockResponse.Status.LOCK_BELONGS_TO_OTHERS;
+        };
     }
 }

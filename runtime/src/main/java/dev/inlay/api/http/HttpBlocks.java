@@ -17,7 +17,7 @@ final class HttpBlocks {
                 new TopicEndpoints(backend),
                 new BindingEndpoints(),
                 new ConfigurationEndpoints(),
-                new LockEndpoints(),
+                new LockEndpoints(backend),
                 new CryptoEndpoints(),
                 new ActorEndpoints(backend),
                 new JobEndpoints(backend),

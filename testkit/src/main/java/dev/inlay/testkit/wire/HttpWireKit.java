@@ -59,7 +59,8 @@ public abstract class HttpWireKit {
 
     @TestFactory
     final Stream<DynamicContainer> every_request_gets_the_expected_response() {
-        return FILES.stream()
+        // Dapr has no lock store without a server.
+        return Stream.concat(FILES.stream(), isDaprd() ? Stream.empty() : Stream.of("locks.wire"))
                 .map(WireFile::read)
                 .map(file -> dynamicContainer(
                         file.name(),

@@ -73,11 +73,11 @@ class MissingFeatureTests {
 
     @Test
     void blocksWithComponentsAreNamed() {
-        for (String method : new String[] {"InvokeBinding", "GetConfiguration", "UnlockAlpha1", "ConverseAlpha2"}) {
+        for (String method : new String[] {"InvokeBinding", "GetConfiguration", "ConverseAlpha2"}) {
             assertThat(failure(channel, DaprGrpc.SERVICE_NAME + "/" + method).getDescription())
                     .contains("Inlay does not have");
         }
-        assertThat(log.list).hasSize(4);
+        assertThat(log.list).hasSize(3);
     }
 
     @Test

@@ -1,0 +1,5 @@
+/** What lock stores share. */
+@NullMarked
+package dev.inlay.lock.internal;
+
+import org.jspecify.annotations.NullMarked;

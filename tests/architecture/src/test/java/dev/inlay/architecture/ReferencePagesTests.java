@@ -47,7 +47,7 @@ class ReferencePagesTests {
                         [Dapr](https://docs.dapr.io/reference/components-reference/).
 
                         All state stores also know `keyPrefix`, `actorStateStore` and the keys for [encryption](../state.md#encryption), and
-                        all message brokers the fields that [limit topics](../publish-subscribe.md#limit-topics).
+                        all message brokers the fields that [limit topics](../publish-subscribe.md#limit-topics). All lock stores know [`keyPrefix`](../locks.md#stores).
                         """
                         + factories.stream()
                                 .map(factory -> section(factory, meanings))

@@ -4,7 +4,6 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
-import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
         return Stream.concat(
                         PostgresMetadata.fields().stream(),
                         Stream.of(
-                                MetadataField.string("tablePrefix").withDefault("inlay_"),
+                                TablePrefix.FIELD,
                                 MetadataField.string("consumerID"),
                                 MetadataField.duration("processingTimeout").withDefault("15s"),
                                 MetadataField.duration("redeliverInterval").withDefault("60s"),
@@ -49,12 +48,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
     @Override
     public Component create(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
-        String prefix = metadata.get("tablePrefix");
-        // It becomes a part of statements.
-        if (!prefix.matches("(\\w+\\.)?\\w*")) {
-            throw new InvalidComponentException("metadata field 'tablePrefix' is '" + prefix
-                    + "' (expected: letters, digits and underscores, and before them a schema, as shop.inlay_)");
-        }
+        String prefix = TablePrefix.of(metadata);
         PostgresMetadata connection = PostgresMetadata.of(metadata);
         Database database = connection.database(PLANS, context.time());
         String group = metadata.find("consumerID");

@@ -40,7 +40,11 @@ enum LuaScript {
     APPLY(withTransact("apply.lua")),
 
     /** The last step. */
-    FINISH(read("finish.lua"));
+    FINISH(read("finish.lua")),
+    /** Acquires a lock. */
+    LOCK(read("lock.lua")),
+    /** Renews or releases a lock. */
+    OWN_LOCK(read("own-lock.lua"));
 
     private final byte[] text;
     private final byte[] digest;

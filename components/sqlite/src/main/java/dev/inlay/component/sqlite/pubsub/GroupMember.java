@@ -1,5 +1,6 @@
 package dev.inlay.component.sqlite.pubsub;
 
+import dev.inlay.component.sqlite.internal.BatchedDatabase;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Selection;
@@ -32,7 +33,7 @@ final class GroupMember implements EventSource<Row> {
     /** Messages that are handled at a time, unless the subscription says otherwise. */
     private static final int CONCURRENCY = 64;
 
-    private final MessageDatabase transactions;
+    private final BatchedDatabase transactions;
     private final SqliteBroker.Settings settings;
     private final Group group;
     private final TimeSource time;
@@ -56,7 +57,7 @@ final class GroupMember implements EventSource<Row> {
     private record Taken(List<Row> rows, Position position) {}
 
     GroupMember(
-            MessageDatabase transactions,
+            BatchedDatabase transactions,
             SqliteBroker.Settings settings,
             Group group,
             SubscribeRequest request,

@@ -3,6 +3,7 @@ package dev.inlay.component.sqlite.pubsub;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.sqlite.SqliteDatabase;
+import dev.inlay.component.sqlite.internal.BatchedDatabase;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
 import dev.inlay.error.ErrorMessages;
@@ -37,7 +38,8 @@ final class SqliteBroker implements MessageBroker {
     private static final Duration CLEAN_UP_INTERVAL = Duration.ofHours(1);
 
     private final SqliteDatabase database;
-    private final MessageDatabase transactions;
+    private final BatchedDatabase transactions;
+    private final Mono<Void> opened;
     private final Settings settings;
     private final JsonCodec json;
     private final TimeSource time;
@@ -54,7 +56,8 @@ final class SqliteBroker implements MessageBroker {
 
     SqliteBroker(SqliteDatabase database, Settings settings, JsonCodec json, TimeSource time) {
         this.database = database;
-        this.transactions = new MessageDatabase(database, time);
+        this.transactions = new BatchedDatabase(database, "inlay-topics", time);
+        this.opened = transactions.open("publish/subscribe", connection -> MessageTables.migrate(database, connection));
         this.settings = settings;
         this.json = json;
         this.time = time;
@@ -62,7 +65,7 @@ final class SqliteBroker implements MessageBroker {
 
     @Override
     public Mono<Void> init() {
-        return transactions.open().doOnSuccess(done -> Flux.interval(Duration.ZERO, CLEAN_UP_INTERVAL, time.scheduler())
+        return opened.doOnSuccess(done -> Flux.interval(Duration.ZERO, CLEAN_UP_INTERVAL, time.scheduler())
                 .onBackpressureDrop()
                 .takeUntilOther(closed.asMono())
                 .concatMap(tick -> cleanUp())

@@ -1,4 +1,4 @@
-package dev.inlay.component.sqlite.pubsub;
+package dev.inlay.component.sqlite.internal;
 
 import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.SqliteFailures;
@@ -19,7 +19,7 @@ import reactor.core.scheduler.Scheduler;
  * Runs work on one thread with one connection. Work that waits is run in one transaction, since a durable commit is
  * expensive. If one part fails, the transaction is rolled back and each part is run alone.
  */
-final class MessageDatabase {
+public final class BatchedDatabase {
 
     private static final int MAX_PARTS = 256;
 
@@ -34,18 +34,19 @@ final class MessageDatabase {
 
     private final SqliteDatabase database;
     private final TimeSource time;
-    private final Scheduler thread = BlockingThreads.create(1, "inlay-topics");
+    private final Scheduler thread;
     private final Batcher<Part<?>> batcher;
     private @Nullable Connection connection;
     private volatile long lastEnd;
 
     /** Work with the connection. */
-    interface Work<T> {
-        @Nullable T run(Connection connection) throws SQLException;
+    public interface Work<T> {
+        @Nullable
+        T run(Connection connection) throws SQLException;
     }
 
     /** Work without a result. */
-    interface Update {
+    public interface Update {
         void run(Connection connection) throws SQLException;
     }
 
@@ -67,7 +68,8 @@ final class MessageDatabase {
         }
     }
 
-    MessageDatabase(SqliteDatabase database, TimeSource time) {
+    public BatchedDatabase(SqliteDatabase database, String threadName, TimeSource time) {
+        this.thread = BlockingThreads.create(1, threadName);
         this.database = database;
         this.time = time;
         this.lastEnd = time.nanoTime() - PAUSE_NANOS;
@@ -77,17 +79,18 @@ final class MessageDatabase {
                 .build();
     }
 
-    Mono<Void> open() {
+    /** @param purpose for the message of a failed migration */
+    public Mono<Void> open(String purpose, Update migration) {
         return Mono.<Void>fromRunnable(() -> {
                     if (connection == null) {
                         database.prepareFolder();
                         Connection opened = database.open();
                         try {
-                            MessageTables.migrate(database, opened);
+                            migration.run(opened);
                         } catch (SQLException e) {
                             SqliteDatabase.closeQuietly(opened);
                             throw new IllegalStateException(
-                                    database.address().displayName() + " cannot be used for publish/subscribe: "
+                                    database.address().displayName() + " cannot be used for " + purpose + ": "
                                             + e.getMessage(),
                                     e);
                         }
@@ -98,17 +101,17 @@ final class MessageDatabase {
     }
 
     /** Runs work in a transaction and emits its result after the commit. */
-    <T> Mono<T> run(Work<T> work) {
+    public <T> Mono<T> run(Work<T> work) {
         return submit(work, true, 0);
     }
 
     /** The same for work without a result. */
-    Mono<Void> update(Update update) {
+    public Mono<Void> update(Update update) {
         return update(0, update);
     }
 
     /** The same for work that holds content of this size. */
-    Mono<Void> update(long contentBytes, Update update) {
+    public Mono<Void> update(long contentBytes, Update update) {
         Work<Void> work = connection -> {
             update.run(connection);
             return null;
@@ -117,7 +120,7 @@ final class MessageDatabase {
     }
 
     /** Runs work that only reads. It does not wait for the writers of other processes. */
-    <T> Mono<T> read(Work<T> work) {
+    public <T> Mono<T> read(Work<T> work) {
         return submit(work, false, 0);
     }
 
@@ -170,7 +173,7 @@ final class MessageDatabase {
     }
 
     /** Work that waits is completed. */
-    Mono<Void> close() {
+    public Mono<Void> close() {
         return Mono.defer(() -> thread.isDisposed()
                 ? Mono.empty()
                 : batcher.close()

@@ -2,6 +2,7 @@ package dev.inlay.test;
 
 import dev.inlay.component.Component;
 import dev.inlay.error.StateError;
+import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -81,7 +82,7 @@ record FailingComponent(
 
     private Exception failure(String operation) {
         String message = "the test has made '" + name + "' unavailable";
-        if (target instanceof MessageBroker) {
+        if (target instanceof MessageBroker || target instanceof LockStore) {
             return new ConnectException(message);
         }
         StateError code =

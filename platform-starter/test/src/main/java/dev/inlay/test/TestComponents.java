@@ -4,8 +4,11 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.component.local.lock.InMemoryLockStore;
+import dev.inlay.component.local.lock.InMemoryLockStoreFactory;
 import dev.inlay.component.local.pubsub.InMemoryBrokerFactory;
 import dev.inlay.component.local.state.InMemoryStateStoreFactory;
+import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;
 import java.util.List;
@@ -24,6 +27,7 @@ final class TestComponents {
     private final VirtualScheduler scheduler;
     private final TestFaults faults;
     private final Map<String, StoreSnapshot> stores = new ConcurrentHashMap<>();
+    private final Map<String, InMemoryLockStore> lockStores = new ConcurrentHashMap<>();
 
     TestComponents(VirtualScheduler scheduler, TestFaults faults) {
         this.scheduler = scheduler;
@@ -61,14 +65,20 @@ final class TestComponents {
 
     private Component create(ComponentFactory factory, ComponentContext context) {
         // By class, not by type: a factory of the application may use the same type for a real store.
-        boolean isInMemory = factory instanceof InMemoryStateStoreFactory || factory instanceof InMemoryBrokerFactory;
+        boolean isInMemory = factory instanceof InMemoryStateStoreFactory
+                || factory instanceof InMemoryBrokerFactory
+                || factory instanceof InMemoryLockStoreFactory;
         Component component = factory.create(isInMemory ? context : withRealTime(context));
-        if (!(component instanceof StateStore || component instanceof MessageBroker)) {
+        if (!(component instanceof StateStore
+                || component instanceof MessageBroker
+                || component instanceof LockStore)) {
             return component;
         }
         Runnable onInit = () -> {
             if (isInMemory && component instanceof StateStore store) {
                 stores.put(context.name(), new StoreSnapshot(store, context.time()));
+            } else if (component instanceof InMemoryLockStore store) {
+                lockStores.put(context.name(), store);
             }
         };
         return new FailingComponent(
@@ -94,6 +104,6 @@ final class TestComponents {
     Mono<Void> restoreSnapshot() {
         return Flux.fromIterable(stores.values())
                 .concatMap(StoreSnapshot::restore)
-                .then();
+                .then(Mono.fromRunnable(() -> lockStores.values().forEach(InMemoryLockStore::clear)));
     }
 }

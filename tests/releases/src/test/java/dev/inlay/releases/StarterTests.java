@@ -27,7 +27,12 @@ class StarterTests {
         List<String> before = run(release.classPath(starter));
 
         assertThat(before).contains("> stored {productName=tea, amount=2}", "> component nameresolution.sqlite");
-        assertThat(run(Repository.current().classPath(starter))).containsExactlyInAnyOrderElementsOf(before);
+        // The default lock store is the only addition. It opens nothing until it is used.
+        List<String> expected = new ArrayList<>(before);
+        if (!expected.contains("> component lockstore")) {
+            expected.add("> component lockstore");
+        }
+        assertThat(run(Repository.current().classPath(starter))).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     private List<String> run(List<Path> libraries) throws IOException {

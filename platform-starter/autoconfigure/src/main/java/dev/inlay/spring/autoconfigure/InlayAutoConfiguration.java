@@ -100,6 +100,9 @@ public class InlayAutoConfiguration {
         if (mapper.isEmbeddedBrokerEnabled()) {
             builder.defaultComponent(mapper.embeddedBroker());
         }
+        if (mapper.isEmbeddedLockStoreEnabled()) {
+            builder.defaultComponent(mapper.embeddedLockStore());
+        }
         InlayRuntime runtime = builder.build();
         String warning = mapper.missingStoreWarning(runtime);
         if (warning != null) {

@@ -5,7 +5,10 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.redis.RedisBrokerFactory;
 import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.component.redis.RedisLockStoreFactory;
 import dev.inlay.component.redis.RedisStateStoreFactory;
+import dev.inlay.lock.LockBlock;
+import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.redis.RedisConnectionProperties;
@@ -55,6 +58,13 @@ public class InlayRedisAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
+    RedisLockStoreFactory inlayRedisLockStoreFactory(
+            ObjectProvider<ClientResources> resources, ObjectProvider<RedisConnectionSettings> defaultConnection) {
+        return RedisLockStoreFactory.sharing(resources.getIfUnique(), defaultConnection.getIfUnique());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
     @Conditional(OnRedisAddressCondition.class)
     RedisConnectionSettings inlayRedisConnectionSettings(Environment environment, ObjectProvider<SslBundles> bundles) {
         return RedisConnectionProperties.of(environment).settings(bundles.getIfAvailable());
@@ -72,6 +82,15 @@ public class InlayRedisAutoConfiguration {
                         "v1",
                         properties.state().metadata(),
                         SOURCE)
+                .withIgnoreErrors(true);
+        return builder -> connection.ifUnique(settings -> builder.defaultComponent(store));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = "inlayRedisDefaultLockStore")
+    InlayRuntimeCustomizer inlayRedisDefaultLockStore(ObjectProvider<RedisConnectionSettings> connection) {
+        ComponentManifest store = ComponentManifest.of(
+                        LockBlock.DEFAULT_STORE, "lock.redis", "v1", Map.of(LazyLockStore.FIELD, "true"), SOURCE)
                 .withIgnoreErrors(true);
         return builder -> connection.ifUnique(settings -> builder.defaultComponent(store));
     }

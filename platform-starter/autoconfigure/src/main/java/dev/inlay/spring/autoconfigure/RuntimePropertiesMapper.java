@@ -7,6 +7,8 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.lock.LockBlock;
+import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.spring.InlayProperties;
 import java.nio.file.Path;
@@ -90,6 +92,7 @@ final class RuntimePropertiesMapper {
                     "state.in-memory",
                     properties.state().metadata()));
             builder.defaultComponent(inMemory(DEFAULT_BROKER, "pubsub.in-memory", Map.of()));
+            builder.defaultComponent(inMemory(LockBlock.DEFAULT_STORE, "lock.in-memory", Map.of()));
         } else if (properties.state().path() != null
                 && !Boolean.FALSE.equals(properties.state().embedded())) {
             // The first default component wins, so an explicit path takes precedence over the application's Redis.
@@ -132,7 +135,8 @@ final class RuntimePropertiesMapper {
     }
 
     /** Returns a warning if the application runs in a cluster without a state store; otherwise null. */
-    @Nullable String missingStoreWarning(InlayRuntime runtime) {
+    @Nullable
+    String missingStoreWarning(InlayRuntime runtime) {
         String store = properties.state().defaultStore();
         boolean isConfigured = properties.state().embedded() != null
                 || runtime.components().stream()
@@ -182,6 +186,22 @@ final class RuntimePropertiesMapper {
     /** Returns the broker through which the applications of a user reach each other. */
     ComponentManifest embeddedBroker() {
         return sqliteComponent(DEFAULT_BROKER, "pubsub.sqlite", dataFolder().resolve("events.db"), "pubsub", Map.of())
+                .withIgnoreErrors(true);
+    }
+
+    /** Whether locks are in a local file by default. In a cluster, it would not exclude other pods. */
+    boolean isEmbeddedLockStoreEnabled() {
+        return isEmbeddedStoreEnabled() && !isInCluster();
+    }
+
+    /** Returns the lock store that the applications of a user share. */
+    ComponentManifest embeddedLockStore() {
+        return sqliteComponent(
+                        LockBlock.DEFAULT_STORE,
+                        "lock.sqlite",
+                        dataFolder().resolve("locks.db"),
+                        "locks, for this machine only",
+                        Map.of(LazyLockStore.FIELD, "true"))
                 .withIgnoreErrors(true);
     }
 

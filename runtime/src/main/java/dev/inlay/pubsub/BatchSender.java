@@ -143,7 +143,7 @@ final class BatchSender implements EventSender {
     private Mono<Void> send(String path, Map<String, Entry> entries) {
         return new InboundPolicy(context, subscription)
                 .current()
-                .run(() -> attempt(path, entries), new DeliveryOutcomes<>())
+                .run(() -> attempt(path, entries), new DeliveryOutcomes<>(false))
                 .onErrorResume(error -> {
                     entries.values().forEach(entry -> entry.result().error(error));
                     return Mono.empty();

@@ -19,7 +19,7 @@ record SingleSender(BlockContext context, EventReceiver receiver, InboundPolicy 
                                         event.message().topic(),
                                         event.event().trace(),
                                         trace -> deliver(event, trace)),
-                        new DeliveryOutcomes<>());
+                        new DeliveryOutcomes<>(true));
     }
 
     /** The application may finish an event on any of its threads, where the broker would start the next one. */

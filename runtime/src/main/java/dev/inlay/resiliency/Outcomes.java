@@ -1,7 +1,10 @@
 package dev.inlay.resiliency;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /**
  * Tells a policy which results of an operation are failures, and which failures can be retried.
@@ -30,6 +33,11 @@ public interface Outcomes<T> {
 
     /** Releases a failed value that is not returned because the operation is retried. */
     default void discard(T value) {}
+
+    /** Waits before a retry. */
+    default Mono<Long> pause(Duration delay, TimeSource time) {
+        return time.pause(delay);
+    }
 
     /** Every value is a success, every error can be retried. */
     static <T> Outcomes<T> errorsOnly() {

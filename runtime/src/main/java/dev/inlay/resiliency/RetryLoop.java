@@ -104,7 +104,7 @@ final class RetryLoop<T> extends reactor.util.retry.Retry {
         if (failures == 1) {
             listener.activated(Kind.RETRY, "");
         }
-        return time.pause(delay);
+        return outcomes.pause(delay, time);
     }
 
     private boolean mayRetry(Throwable failure) {

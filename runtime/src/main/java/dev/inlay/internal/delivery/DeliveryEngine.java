@@ -222,6 +222,13 @@ public final class DeliveryEngine<E> {
         }
     }
 
+    /** Whether another event could begin. */
+    public boolean hasFreeSlot() {
+        synchronized (window) {
+            return window.hasFreeSlot();
+        }
+    }
+
     private boolean hasRoomOrEnds() {
         return window.wantsMore() || isEnding();
     }
@@ -277,10 +284,13 @@ public final class DeliveryEngine<E> {
                 task = new Attempt(entry);
             } else if (step instanceof Window.Wait<E> wait) {
                 task = new Timer(wait.pause(), () -> retry(wait.lane()));
+            } else if (step instanceof Window.Wake<E> wake) {
+                task = new Action(wake.action());
             } else if (step instanceof Window.Postpone<E> postpone) {
                 task = new Postponement(postpone);
             } else if ((isStopping || isDraining) && window.isIdle()) {
-                task = new Ending(failure);
+                Throwable error = failure;
+                task = new Action(() -> close(error));
                 phase = Phase.ENDED;
             } else if (!isTicking && window.hasKeys() && window.running() > 0 && !window.wantsMore()) {
                 isTicking = true;
@@ -375,7 +385,7 @@ public final class DeliveryEngine<E> {
         }
 
         @Override
-        public final Context currentContext() {
+        public Context currentContext() {
             return context;
         }
 
@@ -394,9 +404,10 @@ public final class DeliveryEngine<E> {
         }
     }
 
-    private final class Attempt extends Task {
+    private final class Attempt extends Task implements Slot {
 
         private final Entry<E> entry;
+        private final Context withSlot = context.put(Slot.class, this);
         private @Nullable AfterFailure afterFailure;
 
         Attempt(Entry<E> entry) {
@@ -406,6 +417,32 @@ public final class DeliveryEngine<E> {
         @Override
         Mono<?> create() {
             return handler.apply(entry.event);
+        }
+
+        @Override
+        public Context currentContext() {
+            return withSlot;
+        }
+
+        @Override
+        public <T> Mono<T> releasedDuring(Mono<T> pause) {
+            return Mono.defer(() -> {
+                synchronized (window) {
+                    if (!tasks.contains(this) || !window.rest(entry)) {
+                        return pause;
+                    }
+                }
+                signal();
+                return pause.delayUntil(elapsed -> regained());
+            });
+        }
+
+        private Mono<Void> regained() {
+            return Mono.create(waiter -> change(() -> {
+                if (tasks.contains(this)) {
+                    window.wake(entry, waiter::success);
+                }
+            }));
         }
 
         @Override
@@ -478,17 +515,17 @@ public final class DeliveryEngine<E> {
         }
     }
 
-    private final class Ending extends Task {
+    private final class Action extends Task {
 
-        private final @Nullable Throwable error;
+        private final Runnable action;
 
-        Ending(@Nullable Throwable error) {
-            this.error = error;
+        Action(Runnable action) {
+            this.action = action;
         }
 
         @Override
         Mono<?> create() {
-            return Mono.fromRunnable(() -> close(error));
+            return Mono.fromRunnable(action);
         }
 
         @Override

@@ -31,6 +31,9 @@ final class Lane<E> {
         /** Whether it has failed here, so that no later event may begin before it has succeeded. */
         boolean isRetry;
 
+        /** Whether its handler is running without a slot. */
+        boolean isResting;
+
         private @Nullable Entry<E> next;
 
         Entry(E event, Lane<E> lane, long sequence, long bytes, int failures) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The events that a subscription holds, and the decision which of them begins next. It has no threads, clock or I/O: it is told
  * what has happened, and {@link #next} says what to do.
  *
- * <p>A key is blocked while one of its events waits for a retry or is stalled. Its events then do not count against the number
+ * <p>A key is blocked while one of its events waits for a retry, rests or is stalled. Its events then do not count against the number
  * that is fetched ahead, so that other keys go on. All events count against the bytes.
  *
  * <p>Not thread-safe.
@@ -40,10 +40,14 @@ final class Window<E> {
     /** Give the events to the source, then call {@link #postponed}. */
     record Postpone<E>(Lane<E> lane, List<E> events, int failures, Duration pause) implements Step<E> {}
 
+    /** A resting handler has a slot again: run the action. */
+    record Wake<E>(Entry<E> entry, long turn, Runnable action) implements Step<E> {}
+
     private final DeliverySettings settings;
     private final Map<String, Lane<E>> lanes = new HashMap<>();
     private final Queue<Lane<E>> ready = new PriorityQueue<>(Comparator.comparingLong(lane -> lane.turn));
     private final Queue<Step<E>> steps = new ArrayDeque<>();
+    private final Queue<Wake<E>> waking = new ArrayDeque<>();
 
     private long sequence;
     private long ticks;
@@ -52,6 +56,7 @@ final class Window<E> {
     private int blocked;
     private long blockedBytes;
     private int running;
+    private int resting;
     private int postponements;
 
     /** The size of the largest recent event. */
@@ -83,10 +88,19 @@ final class Window<E> {
     @Nullable
     Step<E> next(boolean mayStart) {
         Step<E> step = steps.poll();
-        if (step != null || !mayStart) {
+        if (step != null) {
             return step;
         }
-        while (running < settings.parallelism() && !ready.isEmpty()) {
+        while (hasFreeSlot()) {
+            boolean hasReady = mayStart && !ready.isEmpty();
+            if (!waking.isEmpty() && (!hasReady || waking.element().turn() < ready.element().turn)) {
+                Wake<E> wake = waking.remove();
+                wake.entry().isResting = false;
+                resting--;
+                return wake;
+            } else if (!hasReady) {
+                break;
+            }
             Lane<E> lane = ready.remove();
             lane.isQueued = false;
             if (canStart(lane)) {
@@ -101,7 +115,37 @@ final class Window<E> {
         return null;
     }
 
+    boolean hasFreeSlot() {
+        return running - resting < settings.parallelism();
+    }
+
+    /** Frees the slot of a running handler and blocks its key; false if the slot is what keeps the order. */
+    boolean rest(Entry<E> entry) {
+        if (settings.parallelism() == 1 || entry.isResting) {
+            return false;
+        }
+        entry.isResting = true;
+        resting++;
+        setBlocked(entry.lane, true);
+        return true;
+    }
+
+    /** Queues a resting handler for a slot, behind the events that wait for one. */
+    void wake(Entry<E> entry, Runnable action) {
+        waking.add(new Wake<>(entry, sequence++, action));
+    }
+
+    /** A timeout can end a handler while it rests. */
+    private void endRest(Entry<E> entry) {
+        if (entry.isResting) {
+            entry.isResting = false;
+            resting--;
+            waking.removeIf(wake -> wake.entry() == entry);
+        }
+    }
+
     void succeeded(Entry<E> entry) {
+        endRest(entry);
         Lane<E> lane = entry.lane;
         account(lane, -1, -entry.bytes);
         if (entry.isRetry) {
@@ -115,6 +159,7 @@ final class Window<E> {
             succeeded(entry);
             return;
         }
+        endRest(entry);
         Lane<E> lane = entry.lane;
         if (entry.failures < Integer.MAX_VALUE) {
             entry.failures++;
@@ -181,12 +226,11 @@ final class Window<E> {
     }
 
     /**
-     * Blocks the keys whose handler has been running for a whole interval between two calls while others could run, as when a
-     * resiliency policy retries.
+     * Blocks the keys whose handler has been running for a whole interval between two calls while others could run.
      */
     void tick() {
         ticks++;
-        if (running < settings.parallelism()) {
+        if (hasFreeSlot()) {
             for (Lane<E> lane : lanes.values()) {
                 if (lane.running > 0 && lane.startedAt < ticks - 1) {
                     setBlocked(lane, true);

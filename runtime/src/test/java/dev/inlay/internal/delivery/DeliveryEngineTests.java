@@ -92,6 +92,51 @@ class DeliveryEngineTests {
         return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
     }
 
+    private Mono<Void> resting() {
+        return Mono.deferContextual(
+                        view -> view.get(Slot.class).releasedDuring(Mono.delay(Duration.ofSeconds(1), clock)))
+                .then();
+    }
+
+    @Test
+    void a_resting_handler_lends_its_slot_and_waits_to_get_one_back() {
+        handler = event -> event.endsWith(":0") ? resting() : held(event);
+        DeliveryEngine<String> engine = start(DeliverySettings.of(2, 1, 4));
+
+        engine.addAll(List.of("a:0", "a:1", "b:0", "x", "y", "z"));
+        assertThat(started).containsExactly("a:0", "b:0", "x", "y");
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        assertThat(acknowledged).isEmpty();
+
+        engine.stop();
+        succeed("x");
+        succeed("y");
+        assertThat(acknowledged).containsExactly("x", "a:0", "b:0", "y");
+        assertThat(end).isCompleted();
+    }
+
+    @Test
+    void the_only_slot_is_not_lent() {
+        handler = event -> resting();
+        start(DeliverySettings.of(1, 1, 4)).addAll(List.of("x", "y"));
+
+        assertThat(started).containsExactly("x");
+        clock.advanceTimeBy(Duration.ofSeconds(2));
+        assertThat(acknowledged).containsExactly("x", "y");
+    }
+
+    @Test
+    void a_timeout_during_a_rest_does_not_change_the_concurrency() {
+        afterFailure = AfterFailure.SKIP;
+        handler = event -> event.equals("slow") ? resting().timeout(Duration.ofMillis(1500), clock) : held(event);
+        start(DeliverySettings.of(2, 1, 4)).addAll(List.of("slow", "v", "w", "x", "y"));
+
+        clock.advanceTimeBy(Duration.ofMillis(1500));
+        assertThat(started).containsExactly("slow", "v", "w");
+        succeed("v");
+        assertThat(started).containsExactly("slow", "v", "w", "x");
+    }
+
     @Test
     void a_failing_event_is_retried_with_back_off_and_holds_up_only_its_key() {
         handler = event -> event.equals("a:0") ? Mono.error(new IllegalStateException("no")) : Mono.empty();

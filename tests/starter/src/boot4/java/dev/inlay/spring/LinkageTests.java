@@ -3,6 +3,7 @@ package dev.inlay.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -25,6 +26,9 @@ class LinkageTests {
                 .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
                 .map(call -> (CodeUnitAccessTarget) call.getTarget())
                 .filter(target -> target.getOwner().isFullyImported())
+                // A class can inherit the method from an optional library that this application lacks.
+                .filter(target ->
+                        target.getOwner().getAllRawSuperclasses().stream().allMatch(JavaClass::isFullyImported))
                 // Methods as MethodHandle.invoke have the signature of the call.
                 .filter(target -> !target.getOwner().getPackageName().startsWith("java."))
                 .filter(target -> target.resolveMember().isEmpty())

@@ -221,7 +221,7 @@ final class Consumption {
         if (settings.isSingle()
                 || handling.isStopping()
                 || unsettled().count(consumer) < prefetch
-                || engine.running() >= delivery.parallelism()) {
+                || !engine.hasFreeSlot()) {
             return;
         }
         if (setup.queue().hasSingleActiveConsumer()) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,38 @@ class ListenerPropertiesTests {
         private void fail(String call) {
             calls.add(call);
             throw new IllegalStateException("not now");
+        }
+    }
+
+    static class Parcels {
+
+        final List<String> handled = new CopyOnWriteArrayList<>();
+
+        @Topic(name = "parcels")
+        void sent(String parcel) {
+            if (parcel.equals("poison") && handled.isEmpty()) {
+                throw new IllegalStateException("not now");
+            }
+            handled.add(parcel);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void eventsThatAreRetriedDoNotUseUpTheConcurrency() {
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, Parcels.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--spring.application.name=shop",
+                        "--inlay.pubsub.listener.concurrency=2",
+                        "--inlay.pubsub.listener.retry.max-attempts=1000000",
+                        "--inlay.pubsub.listener.retry.max-interval=500ms")) {
+            for (String parcel : List.of("poison", "poison", "good")) {
+                context.getBean(PublishClient.class).blocking().publish("pubsub", "parcels", parcel);
+            }
+
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(context.getBean(Parcels.class).handled)
+                    .containsExactly("good", "poison", "poison"));
         }
     }
 

@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Makes state stores and brokers unavailable in a test with {@link InlayTest} or {@link AutoConfigureInlay}, whether they are in
+ * Makes state stores, lock stores and brokers unavailable in a test with {@link InlayTest} or {@link AutoConfigureInlay}, whether they are in
  * memory or not. A call that fails does not reach the component; resiliency policies apply to it. Faults end with the test.
  * Thread-safe.
  *
@@ -42,7 +42,7 @@ public final class TestFaults {
     private Fault find(String component) {
         Fault fault = faults.get(component);
         if (fault == null) {
-            throw new IllegalArgumentException("there is no state store or broker '" + component
+            throw new IllegalArgumentException("there is no state store, lock store or broker '" + component
                     + "' (expected: one of " + String.join(", ", new TreeSet<>(faults.keySet())) + ")");
         }
         return fault;

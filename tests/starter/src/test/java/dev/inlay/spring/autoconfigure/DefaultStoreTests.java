@@ -295,9 +295,10 @@ class DefaultStoreTests {
                 .withPropertyValues("HOME=" + notAFolder)
                 .run(context -> {
                     assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)");
-                    assertThat(BootClasses.health(context).values())
-                            .isNotEmpty()
-                            .allSatisfy(health -> assertThat(health.status()).isEqualTo("UNKNOWN"));
+                    // The lock store has not tried to open its file yet.
+                    assertThat(BootClasses.health(context)).isNotEmpty().allSatisfy((name, health) -> assertThat(
+                                    health.status())
+                            .isEqualTo(name.equals("lockstore") ? "UP" : "UNKNOWN"));
                 });
     }
 

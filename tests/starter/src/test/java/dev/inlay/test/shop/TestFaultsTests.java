@@ -194,6 +194,6 @@ class TestFaultsTests extends ShopFixture {
     void aWrongNameIsRejectedWithTheRightOnes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> faults.fail("store"))
-                .withMessageContaining("guarded, patient, pubsub, retrying, statestore, stubborn");
+                .withMessageContaining("guarded, lockstore, patient, pubsub, retrying, statestore, stubborn");
     }
 }

@@ -76,8 +76,8 @@ public abstract class LockStoreKit implements ComponentRules {
     }
 
     private long waitFor(LockStore store, String owner) {
-        return result(
-                store.tryLock(key, owner, LONG).repeatWhenEmpty(misses -> misses.delayElements(Duration.ofMillis(5))));
+        return result(store.tryLock(key, owner, LONG)
+                .repeatWhenEmpty(misses -> misses.delayElements(Duration.ofMillis(5), Schedulers.parallel())));
     }
 
     @Test
@@ -125,7 +125,7 @@ public abstract class LockStoreKit implements ComponentRules {
 
         result(second().unlock(key, "b")
                 .filter(UnlockStatus.LOCK_DOES_NOT_EXIST::equals)
-                .repeatWhenEmpty(misses -> misses.delayElements(Duration.ofMillis(1))));
+                .repeatWhenEmpty(misses -> misses.delayElements(Duration.ofMillis(1), Schedulers.parallel())));
 
         assertThat(result(first().renew(key, "a", LONG))).isFalse();
         assertThat(result(first().unlock(key, "a"))).isEqualTo(UnlockStatus.LOCK_DOES_NOT_EXIST);
@@ -169,7 +169,7 @@ public abstract class LockStoreKit implements ComponentRules {
 
     private Mono<UnlockStatus> takeTurn(LockStore store, String owner, AtomicInteger holders, List<Long> tokens) {
         return store.tryLock(key, owner, LONG)
-                .repeatWhenEmpty(misses -> misses.delayElements(Duration.ofMillis(1)))
+                .repeatWhenEmpty(misses -> misses.delayElements(Duration.ofMillis(1), Schedulers.parallel()))
                 .doOnNext(token -> {
                     assertThat(holders.incrementAndGet()).as("holders").isOne();
                     tokens.add(token);

@@ -17,6 +17,7 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,7 +190,9 @@ public final class StoreUnderTest {
     }
 
     private static @Nullable Object decode(byte[] json) {
-        return JSON.decode(json, Object.class);
+        // A store with a JSON column may return 1e3 as 1000.
+        Object decoded = JSON.decode(json, Object.class);
+        return decoded instanceof Number number ? new BigDecimal(number.toString()).stripTrailingZeros() : decoded;
     }
 
     Throwable failureOf(StoreOperation operation) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -97,6 +98,24 @@ final class Database {
 
     String address() {
         return settings.address();
+    }
+
+    int maxConnections() {
+        return settings.maxConnections();
+    }
+
+    /** Gives work that waits in a queue the time limit of a statement. */
+    <T> Mono<T> limited(Mono<T> work) {
+        return work.timeout(settings.timeout(), settings.time().scheduler())
+                .onErrorMap(TimeoutException.class, this::failure);
+    }
+
+    /** Executes a statement, and returns how many rows it has changed. */
+    Mono<Long> update(String sql, UnaryOperator<Statement> bind) {
+        return inConnection(connection -> Flux.from(
+                        bind.apply(connection.createStatement(sql)).execute())
+                .concatMap(Result::getRowsUpdated)
+                .reduce(0L, Long::sum));
     }
 
     /** All rows of a statement. */

@@ -14,6 +14,7 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL could not do something. The message names the database and the cause. */
 @InternalApi
@@ -24,13 +25,23 @@ public final class DatabaseException extends InlayException implements Permanent
 
     static final String NOT_UNIQUE = "23505";
 
+    static final String NO_TABLE = "42P01";
+    static final String NO_COLUMN = "42703";
+
+    private static final String DEADLOCK = "40P01";
     private static final String CONNECTION_FAILURE = "08006";
 
     private final String code;
+    private final boolean isOfConnecting;
 
     private DatabaseException(String code, String message, Throwable cause) {
+        this(code, message, cause, false);
+    }
+
+    private DatabaseException(String code, String message, @Nullable Throwable cause, boolean isOfConnecting) {
         super(CommonError.INTERNAL, message, cause);
         this.code = code;
+        this.isOfConnecting = isOfConnecting;
     }
 
     static DatabaseException of(String address, Throwable cause) {
@@ -50,11 +61,12 @@ public final class DatabaseException extends InlayException implements Permanent
     static DatabaseException ofAll(List<DatabaseException> failures) {
         DatabaseException first = failures.get(0);
         return failures.size() == 1
-                ? first
+                ? new DatabaseException(first.code, String.valueOf(first.getMessage()), first.getCause(), true)
                 : new DatabaseException(
                         CONNECTION_FAILURE,
                         failures.stream().map(Throwable::getMessage).collect(Collectors.joining("; ")),
-                        first);
+                        first,
+                        true);
     }
 
     /** What the driver would report for a write to a read-only server. */
@@ -65,6 +77,21 @@ public final class DatabaseException extends InlayException implements Permanent
     /** Whether the server is unreachable, is starting or stopping, or is read-only, as during a failover. */
     boolean isUnavailable() {
         return code.startsWith("08") || code.startsWith("57P") || has(PostgresProbes.READ_ONLY);
+    }
+
+    /** Whether the work has certainly not begun: there was no connection, or the server is read-only. */
+    boolean isBeforeWork() {
+        return isOfConnecting || has(PostgresProbes.READ_ONLY);
+    }
+
+    /** Whether the statement was rolled back because of a concurrent transaction, and can be repeated. */
+    boolean isCollision() {
+        return has(NOT_UNIQUE) || has(DEADLOCK);
+    }
+
+    /** Whether the statement was rolled back because of a parameter that is malformed or too large. */
+    boolean isAboutData() {
+        return code.startsWith("22") || code.startsWith("54");
     }
 
     /** The same with an advice. */

@@ -47,7 +47,7 @@ record ServerSettings(Map<String, String> settable, Map<String, String> startup)
                 .collect(Collectors.joining(", ", "select ", ""));
     }
 
-    private static String literal(String text) {
+    static String literal(String text) {
         return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 }

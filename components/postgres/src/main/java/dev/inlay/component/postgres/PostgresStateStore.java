@@ -1,0 +1,316 @@
+package dev.inlay.component.postgres;
+
+import dev.inlay.component.ComponentContext;
+import dev.inlay.component.postgres.StateWriter.Pending;
+import dev.inlay.error.ErrorCode;
+import dev.inlay.error.StateError;
+import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.memory.MemoryLimitException;
+import dev.inlay.state.BulkStateException;
+import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StateFeature;
+import dev.inlay.state.StateQuery;
+import dev.inlay.state.StateQueryResult;
+import dev.inlay.state.StateStore;
+import dev.inlay.state.StateStoreException;
+import dev.inlay.state.StateStoreUnavailableException;
+import dev.inlay.state.StoreDelete;
+import dev.inlay.state.StoreGet;
+import dev.inlay.state.StoreGetResult;
+import dev.inlay.state.StoreOperation;
+import dev.inlay.state.StoreSet;
+import dev.inlay.state.StoredValue;
+import io.r2dbc.spi.Readable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores state in PostgreSQL, in the same tables as Dapr. */
+final class PostgresStateStore implements StateStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresStateStore.class);
+
+    private static final int PAGE_KEYS = 256;
+
+    /** Instances that live shorter than the interval must clean up, too. */
+    private static final Duration FIRST_CLEANUP = Duration.ofMinutes(1);
+
+    private final ComponentContext context;
+    private final Database database;
+    private final StateTable table;
+    private final String user;
+    private final Duration cleanupInterval;
+    private final StateStatements statements;
+    private final StateWriter writer;
+    private final Disposable.Swap cleanup = Disposables.swap();
+
+    /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
+    PostgresStateStore(
+            ComponentContext context, Database database, StateTable table, String user, Duration cleanupInterval) {
+        this.context = context;
+        this.database = database;
+        this.table = table;
+        this.user = user;
+        this.cleanupInterval = cleanupInterval;
+        this.statements = new StateStatements(table);
+        this.writer = new StateWriter(database, table.layout(), statements);
+    }
+
+    @Override
+    public Mono<Void> init() {
+        return MigrationSession.migrate(database, table.format(), table.lockAgainstDapr(), table.grantTo(user))
+                .then(database.execute(statements.select, statement -> statement.bind(0, "")))
+                .onErrorMap(DatabaseException.class, this::withAdviceOnTable)
+                .then(Mono.fromRunnable(this::scheduleCleanup));
+    }
+
+    private DatabaseException withAdviceOnTable(DatabaseException error) {
+        if (error.has(DatabaseException.NO_COLUMN)) {
+            return error.withAdvice("the table " + table.name() + " is not one of " + context.type() + " "
+                    + context.version() + "; expected: the version that has created it, or another tableName in v1 or"
+                    + " tablePrefix in v2");
+        }
+        return error.has(DatabaseException.NO_TABLE)
+                ? error.withAdvice("the row '" + table.versionKey() + "' of " + table.metadataName()
+                        + " says that it was created; expected: a metadataTableName of its own for each table")
+                : error;
+    }
+
+    private void scheduleCleanup() {
+        if (cleanupInterval.toMillis() > 0) {
+            Duration first = cleanupInterval.compareTo(FIRST_CLEANUP) < 0 ? cleanupInterval : FIRST_CLEANUP;
+            cleanup.update(Flux.interval(first, cleanupInterval, context.time().scheduler())
+                    .onBackpressureDrop()
+                    .flatMap(tick -> cleanUp(), 1)
+                    .subscribe());
+        }
+    }
+
+    private Mono<Void> cleanUp() {
+        // A little less, so that this instance's own last cleanup does not count.
+        long recent = cleanupInterval.toMillis() / 10 * 9;
+        Mono<Long> page = database.update(statements.deleteExpired, statement -> statement);
+        return database.update(statements.claimCleanup, statement -> statement.bind(0, recent))
+                .filter(claimed -> claimed > 0)
+                .flatMapMany(claimed -> page.expand(rows -> rows < StateStatements.PAGE_ROWS ? Mono.empty() : page))
+                .doOnError(error -> LOG.warn(
+                        "State store {} could not delete expired values and retries in {}: {}",
+                        context.name(),
+                        cleanupInterval,
+                        error.getMessage()))
+                .onErrorComplete()
+                .then();
+    }
+
+    @Override
+    public Mono<Void> ping() {
+        return database.ping();
+    }
+
+    @Override
+    public String address() {
+        return database.address();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return Mono.fromRunnable(cleanup::dispose).then(writer.close()).then(database.close());
+    }
+
+    @Override
+    public Set<StateFeature> features() {
+        Set<StateFeature> features =
+                EnumSet.of(StateFeature.ETAG, StateFeature.TRANSACTIONAL, StateFeature.TTL, StateFeature.KEYS_LIKE);
+        if (table.layout() == StateLayout.V1) {
+            features.add(StateFeature.QUERY_API);
+        }
+        return features;
+    }
+
+    @Override
+    public Mono<StoredValue> get(StoreGet request) {
+        return get(request.key());
+    }
+
+    private Mono<StoredValue> get(String key) {
+        return reported(
+                        StateError.GET,
+                        database.query(statements.select, statement -> statement.bind(0, key), this::value))
+                .flatMap(rows -> rows.isEmpty() ? Mono.empty() : Mono.just(rows.get(0)));
+    }
+
+    private StoredValue value(Readable row) {
+        return new StoredValue(
+                table.layout().decode(row), row.get(2, String.class), row.get(3, Instant.class), Map.of());
+    }
+
+    @Override
+    public Flux<StoreGetResult> bulkGet(List<StoreGet> requests, int parallelism) {
+        return Flux.fromIterable(requests)
+                .map(StoreGet::key)
+                // No row has such a key, and it would fail the statement for the others.
+                .filter(key -> key.indexOf(0) < 0)
+                .distinct()
+                .buffer(PAGE_KEYS)
+                .concatMap(keys -> page(keys, parallelism), 1);
+    }
+
+    private Flux<StoreGetResult> page(List<String> keys, int parallelism) {
+        Mono<List<Mono<StoreGetResult>>> rows = database.query(
+                statements.selectAll,
+                statement -> statement.bind(0, keys.toArray(String[]::new)),
+                row -> row.get(0) == null ? readAlone(keyOf(row)) : Mono.just(result(row)));
+        return reported(StateError.BULK_GET, rows)
+                .flatMapMany(results -> Flux.merge(Flux.fromIterable(results), parallelism));
+    }
+
+    private Mono<StoreGetResult> readAlone(String key) {
+        return get(key).map(value -> StoreGetResult.found(key, value))
+                .onErrorResume(error -> Mono.just(StoreGetResult.failed(key, error)));
+    }
+
+    private StoreGetResult result(Readable row) {
+        try {
+            return StoreGetResult.found(keyOf(row), value(row));
+        } catch (IllegalArgumentException damaged) {
+            return StoreGetResult.failed(keyOf(row), damaged);
+        }
+    }
+
+    private static String keyOf(Readable row) {
+        return Objects.requireNonNull(row.get("key", String.class));
+    }
+
+    @Override
+    public Flux<String> keysLike(String pattern) {
+        return keys(pattern, null)
+                .expand(keys -> keys.size() < StateStatements.PAGE_ROWS
+                        ? Mono.empty()
+                        : keys(pattern, keys.get(keys.size() - 1)))
+                .concatMapIterable(keys -> keys, 1);
+    }
+
+    private Mono<List<String>> keys(String pattern, @Nullable String after) {
+        return reported(
+                StateError.GET,
+                database.query(
+                        statements.keysLike,
+                        statement -> after == null
+                                ? statement.bind(0, pattern).bindNull(1, String.class)
+                                : statement.bind(0, pattern).bind(1, after),
+                        PostgresStateStore::keyOf));
+    }
+
+    /** Dapr's index has the collation of the database, in which keys with the same beginning need not be neighbours. */
+    @Override
+    public boolean findsKeysQuickly() {
+        return false;
+    }
+
+    @Override
+    public Mono<StateQueryResult> query(StateQuery query) {
+        if (table.layout() != StateLayout.V1) {
+            return StateStore.super.query(query);
+        }
+        return Mono.defer(() -> {
+            QueryStatement statement = QueryStatement.of(table, query);
+            Mono<List<StoreGetResult>> rows = database.inConnection(connection -> BulkLimits.collectIfResponse(
+                    Flux.from(connection.createStatement(statement.sql()).execute())
+                            .concatMap(each -> each.map(this::result)),
+                    PostgresStateStore::sizeOf));
+            int limit = query.limit();
+            return reported(StateError.QUERY, rows)
+                    .map(items -> limit > 0 && items.size() > limit
+                            ? new StateQueryResult(
+                                    items.subList(0, limit), Long.toString(statement.offset() + limit), Map.of())
+                            : new StateQueryResult(items, null, Map.of()));
+        });
+    }
+
+    private static long sizeOf(StoreGetResult result) {
+        StoredValue stored = result.value();
+        return result.key().length() + (stored == null ? 0L : stored.value().bytes().length);
+    }
+
+    @Override
+    public Mono<Void> set(StoreSet request) {
+        return reported(StateError.SAVE, writer.write(request));
+    }
+
+    @Override
+    public Mono<Void> delete(StoreDelete request) {
+        return reported(StateError.DELETE, writer.write(request));
+    }
+
+    @Override
+    public Mono<Void> bulk(List<StoreOperation> operations) {
+        return Mono.defer(() -> {
+            List<Pending> all = operations.stream().map(Pending::new).toList();
+            return writer.writeEach(all).then(Mono.defer(() -> {
+                Map<String, Throwable> failures = new LinkedHashMap<>();
+                for (Pending each : all) {
+                    Throwable failure = each.failure;
+                    if (failure != null) {
+                        ErrorCode code = each.operation instanceof StoreSet ? StateError.SAVE : StateError.DELETE;
+                        failures.put(each.operation.key(), reported(code, failure));
+                    }
+                }
+                return failures.isEmpty() ? Mono.empty() : Mono.error(new BulkStateException(failures));
+            }));
+        });
+    }
+
+    @Override
+    public Mono<Void> transact(List<StoreOperation> operations) {
+        return transact(operations, List.of());
+    }
+
+    @Override
+    public boolean checksValues() {
+        return true;
+    }
+
+    @Override
+    public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
+        return reported(StateError.TRANSACTION, writer.transact(operations, expected));
+    }
+
+    private static <T> Mono<T> reported(ErrorCode code, Mono<T> call) {
+        return call.onErrorMap(error -> reported(code, error));
+    }
+
+    private static Throwable reported(ErrorCode code, Throwable error) {
+        if (!(error instanceof DatabaseException failure)) {
+            return error;
+        }
+        if (failure.getCause() instanceof MemoryLimitException tooLarge) {
+            return tooLarge;
+        }
+        String message = String.valueOf(failure.getMessage());
+        if (failure.isBeforeWork() || failure.isCollision()) {
+            return StateStoreUnavailableException.withoutEffect(code, message, failure);
+        }
+        if (failure.isUnavailable()) {
+            return new StateStoreUnavailableException(code, message, failure);
+        }
+        return new StateStoreException(
+                code,
+                failure.isAboutData()
+                        ? message
+                                + " (expected: a key of at most 2,600 bytes without U+0000, and in v1 JSON without it)"
+                        : message,
+                failure);
+    }
+}

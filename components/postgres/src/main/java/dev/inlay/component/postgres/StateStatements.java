@@ -1,0 +1,139 @@
+package dev.inlay.component.postgres;
+
+/** The statements on a {@link StateTable}. Each operation of the store is one of them. */
+final class StateStatements {
+
+    /** A bulk read leaves out the contents after this many bytes, so that a subscriber can stop before they exhaust the heap. */
+    private static final int PAGE_BYTES = 4 << 20;
+
+    static final int PAGE_ROWS = 2_000;
+
+    /** Parameter: key. Columns: content, whether it is binary, ETag, expiry. */
+    final String select;
+
+    /** Parameter: keys. Columns: those of {@link #select}, with no content beyond the page, and the key. */
+    final String selectAll;
+
+    /** Parameters: pattern, the last key of the previous page or null. */
+    final String keysLike;
+
+    /** Parameters: key, an array with the encoded value, whether it is binary, milliseconds to live or 0. */
+    final String upsert;
+
+    /** Like {@link #upsert}; changes no row if the key has a value. */
+    final String insertIfAbsent;
+
+    /** Parameters: those of {@link #upsert}, and the ETag. */
+    final String updateIfMatch;
+
+    /** Parameter: key. */
+    final String delete;
+
+    /** Parameters: key, ETag. */
+    final String deleteIfMatch;
+
+    /** See {@link ChangeSet}. Returns the numbers of the checks that have failed. */
+    final String change;
+
+    /** Changes no row if anybody has cleaned up recently. Parameter: how many milliseconds that means. */
+    final String claimCleanup;
+
+    /** Deletes a page of expired rows. */
+    final String deleteExpired;
+
+    StateStatements(StateTable table) {
+        StateLayout layout = table.layout();
+        String from = " from " + table.name() + " t where ";
+        String alive = " and " + layout.isAlive();
+        String others = ", " + layout.isBinary + ", " + layout.etag + ", t." + layout.expiry;
+        select = "select " + layout.content + others + from + "t.key = $1" + alive;
+        selectAll = "select case when sum(octet_length(" + layout.content + ")) over (rows unbounded preceding) <= "
+                + PAGE_BYTES + " then " + layout.content + " end" + others + ", t.key" + from
+                + "t.key = any($1::text[])"
+                + alive;
+        keysLike = "select t.key" + from + "t.key like $1 and t.key >= coalesce($2, '') and t.key is distinct from $2"
+                + alive + " order by t.key limit " + PAGE_ROWS;
+
+        // The driver wants every parameter to occur, and v2 has no use for $3.
+        String values =
+                layout.values("($2::bytea[])[1]", "$3") + ", case when $3 is not null then " + expiry("$4") + " end";
+        upsert = insertInto(table) + " values ($1, " + values + ")" + onConflict(layout);
+        insertIfAbsent = upsert + " where not " + layout.isAlive();
+        updateIfMatch = "update " + table.name() + " t set (" + columns(layout) + ") = (" + values + "), "
+                + layout.touch() + " where t.key = $1 and " + layout.etag + " = $5" + alive;
+        delete = "delete" + from + "t.key = $1";
+        deleteIfMatch = delete + " and " + layout.etag + " = $2" + alive;
+        change = change(table);
+
+        claimCleanup = "insert into " + table.metadataName() + " as m (key, value) values ('" + table.cleanupKey()
+                + "', now()::text) on conflict (key) do update set value = excluded.value"
+                + " where m.value::timestamptz < now() - $1 * interval '1 millisecond'";
+        deleteExpired = "delete from " + table.name() + " where key = any(array(select t.key" + from + "t."
+                + layout.expiry + " < now() limit " + PAGE_ROWS + " for update skip locked))";
+    }
+
+    /**
+     * Locks the rows in the order of their keys, checks them, and then writes. A row that does not exist cannot be locked, so one with a
+     * check is inserted without a fallback: if another transaction was faster, the statement fails as a whole, and can be repeated. A
+     * claim, which has no value, is inserted as an expired row.
+     */
+    private static String change(StateTable table) {
+        StateLayout layout = table.layout();
+        String values = "w.key, " + layout.values("w.content", "w.is_binary")
+                + ", case when w.kind = 'CLAIM' then 'epoch' else " + expiry("w.ttl") + " end";
+        return """
+                with checks as materialized (
+                  select * from unnest($1::text[], $2::text[], $3::bytea[]) with ordinality c(key, kind, operand, number)),
+                locked as materialized (
+                  select t.key, %2$s is_alive, %3$s etag, %8$s is_binary,
+                    case when t.key in (select key from checks where kind in ('VALUE', 'JSON')) then %4$s end bytes
+                  from %1$s t where t.key = any($1::text[] || $4::text[]) order by t.key for update),
+                failed as materialized (
+                  select c.key, c.number from checks c left join locked l on l.key = c.key and l.is_alive
+                  where case c.kind
+                    when 'ABSENT' then l.key is null
+                    when 'ETAG' then convert_to(l.etag, 'UTF8') = c.operand
+                    when 'VALUE' then l.bytes = c.operand
+                    when 'JSON' then case when l.is_binary then l.bytes = c.operand
+                      else convert_from(l.bytes, 'UTF8')::jsonb = convert_from(c.operand, 'UTF8')::jsonb end
+                    end is not true),
+                writes as materialized (
+                  select w.*, l.key is not null is_locked
+                  from unnest($4::text[], $5::text[], $6::bytea[], $7::boolean[], $8::bigint[], $9::boolean[])
+                    w(key, kind, content, is_binary, ttl, is_checked)
+                  left join locked l on l.key = w.key
+                  where not ($10 and exists (select from failed)) and w.key not in (select key from failed)),
+                upserted as (
+                  %5$s select %6$s from writes w where w.kind = 'SET' and (w.is_locked or not w.is_checked) order by w.key %7$s),
+                inserted as (
+                  %5$s select %6$s from writes w where w.kind <> 'DELETE' and w.is_checked and not w.is_locked order by w.key),
+                deleted as (
+                  delete from %1$s where key = any(array(select key from writes where kind <> 'SET' and is_locked)))
+                select number::integer from failed order by number""".formatted(
+                        table.name(),
+                        layout.isAlive(),
+                        layout.etag,
+                        layout.bytes(),
+                        insertInto(table),
+                        values,
+                        onConflict(layout),
+                        layout.isBinary);
+    }
+
+    private static String expiry(String milliseconds) {
+        return "now() + nullif(" + milliseconds + ", 0) * interval '1 millisecond'";
+    }
+
+    private static String columns(StateLayout layout) {
+        return layout.valueColumns() + ", " + layout.expiry;
+    }
+
+    private static String insertInto(StateTable table) {
+        return "insert into " + table.name() + " as t (key, " + columns(table.layout()) + ")";
+    }
+
+    private static String onConflict(StateLayout layout) {
+        return " on conflict (key) do update set " + columns(layout).replaceAll("(\\w+)", "$1 = excluded.$1") + ", "
+                + layout.touch();
+    }
+}

@@ -1,0 +1,352 @@
+package dev.inlay.brokers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.component.InvalidComponentException;
+import dev.inlay.state.BulkStateException;
+import dev.inlay.state.Concurrency;
+import dev.inlay.state.Consistency;
+import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StateQuery;
+import dev.inlay.state.StateQuery.Compare;
+import dev.inlay.state.StateQuery.Operator;
+import dev.inlay.state.StateStore;
+import dev.inlay.state.StateStoreUnavailableException;
+import dev.inlay.state.StateValue;
+import dev.inlay.state.StoreGet;
+import dev.inlay.state.StoreGetResult;
+import dev.inlay.state.StoreOperation;
+import dev.inlay.state.StoreSet;
+import dev.inlay.state.StoredValue;
+import dev.inlay.state.UnexpectedValueException;
+import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.postgres.PgBouncer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import reactor.core.publisher.Flux;
+
+/** What the kit does not know: Dapr's tables and rows, rights, and the limits of PostgreSQL. */
+class PostgresStateStoreTests {
+
+    /** What daprd had made before it listed keys. */
+    private static final Map<String, String> EARLIER_TABLES = Map.of("v1", """
+            create table state (key text not null primary key, value jsonb not null, isbinary boolean not null,
+              insertdate timestamptz not null default now(), updatedate timestamptz, expiredate timestamptz);
+            insert into dapr_metadata values ('migrations', '2');
+            insert into state (key, value, isbinary, expiredate) values
+              ('json', '{"a":1}', false, null), ('raw', '"aGk="', true, null), ('old', '1', false, now() - interval '1s')
+            """, "v2", """
+            create table state (key text not null primary key, value bytea not null, etag uuid not null default gen_random_uuid(),
+              created_at timestamptz not null default now(), updated_at timestamptz, expires_at timestamptz);
+            create index on state (expires_at);
+            insert into dapr_metadata values ('migrations-state-v2-', '1');
+            insert into state (key, value, expires_at) values
+              ('json', '{"a": 1}', null), ('raw', 'hi', null), ('old', '1', now() - interval '1s')
+            """);
+
+    private static PostgresServer server;
+    private static JdbcTemplate sql;
+
+    private final List<StateStore> stores = new ArrayList<>();
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        server = PostgresServer.start();
+        sql = new JdbcTemplate(server.database("postgres"));
+        sql.execute("create role restricted login");
+    }
+
+    @AfterAll
+    static void stopServer() throws IOException {
+        server.close();
+    }
+
+    @BeforeEach
+    void emptyDatabase() {
+        sql.execute("drop schema public cascade; create schema public; grant usage on schema public to restricted");
+    }
+
+    @AfterEach
+    void closeStores() {
+        stores.forEach(store -> Calls.await(store.close()));
+    }
+
+    private StateStore create(String version, Map<String, String> fields) {
+        Map<String, String> metadata = new HashMap<>(fields);
+        metadata.put("connectionString", server.url("postgres"));
+        StateStore store = PostgresStores.create(version, metadata);
+        stores.add(store);
+        return store;
+    }
+
+    private StateStore open(String version, Map<String, String> fields) {
+        StateStore store = create(version, fields);
+        Calls.await(store.init());
+        return store;
+    }
+
+    private static StoreSet set(String key, String json) {
+        return new StoreSet(key, StateValue.json(json.getBytes(UTF_8)));
+    }
+
+    private static StoredValue get(StateStore store, String key) {
+        return Calls.result(store.get(new StoreGet(key)));
+    }
+
+    private static List<String> column(String query) {
+        return sql.queryForList(query, String.class);
+    }
+
+    private static List<String> structure() {
+        return column("""
+                select concat_ws(' ', table_name, column_name, data_type, is_nullable, column_default, identity_generation)
+                from information_schema.columns where table_schema = 'public'
+                union all select indexdef from pg_indexes where schemaname = 'public'
+                union all select key || '=' || value from dapr_metadata where key like 'migrations%' order by 1""");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v2"})
+    void rows_and_tables_are_those_of_dapr(String version) {
+        boolean isV1 = version.equals("v1");
+        open(version, Map.of());
+        List<String> own = structure();
+        emptyDatabase();
+        sql.execute("create table dapr_metadata (key text not null primary key, value text not null)");
+        sql.execute(EARLIER_TABLES.get(version));
+
+        StateStore store = open(version, Map.of());
+
+        assertThat(structure())
+                .isEqualTo(own)
+                .contains(isV1 ? "migrations=3" : "migrations-state-v2-=2", "state row_id bigint NO BY DEFAULT")
+                .contains("CREATE UNIQUE INDEX state_row_id_uidx ON public.state USING btree (row_id)");
+        assertThat(get(store, "json").value().bytes()).asString(UTF_8).isEqualTo("{\"a\": 1}");
+        assertThat(get(store, "raw").value().bytes()).asString(UTF_8).isEqualTo("hi");
+        assertThat(Calls.await(store.get(new StoreGet("old")))).isNull();
+        assertThat(column("select " + (isV1 ? "xmin" : "etag") + "::text from state where key = 'raw'"))
+                .containsExactly(get(store, "raw").etag());
+
+        Calls.await(store.set(new StoreSet("new", StateValue.raw("hi".getBytes(UTF_8)))));
+        Calls.await(store.transact(List.of(set("json", "[1]"), new StoreSet("raw", StateValue.raw(new byte[] {-1})))));
+
+        assertThat(column("select concat_ws(' ', row_id, key, "
+                        + (isV1 ? "value, isbinary, updatedate" : "value, updated_at")
+                        + " is not null) from state where key <> 'old' order by row_id"))
+                .isEqualTo(
+                        isV1
+                                ? List.of("1 json [1] f t", "3 raw \"/w==\" t t", "4 new \"aGk=\" t f")
+                                : List.of("1 json \\x5b315d t", "3 raw \\xff t", "4 new \\x6869 f"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v2"})
+    void a_user_without_ddl_rights_is_told_the_script_and_works_with_it(String version) throws IOException {
+        String script = new ClassPathResource("dev/inlay/component/postgres/state-" + version + ".sql")
+                .getContentAsString(UTF_8);
+        StateStore store = create(version, Map.of("user", "restricted"));
+        String message = String.valueOf(Calls.failureOf(store.init()).getMessage());
+        assertThat(message).contains(script);
+
+        sql.execute(message.substring(message.indexOf('\n'), message.lastIndexOf('\n')));
+
+        Calls.await(store.init());
+        Calls.await(store.transact(List.of(set("a", "1"), set("b", "2"))));
+        assertThat(get(store, "b").value().bytes()).asString(UTF_8).isEqualTo("2");
+    }
+
+    @Test
+    void both_versions_work_behind_pgbouncer(@TempDir Path folder) throws IOException {
+        try (PgBouncer pooler = new PgBouncer(server.port(), "transaction", 2, folder)) {
+            for (String version : List.of("v1", "v2")) {
+                StateStore store = open(
+                        version,
+                        Map.of(
+                                "port",
+                                Integer.toString(pooler.port()),
+                                version.equals("v1") ? "tableName" : "tablePrefix",
+                                version));
+                StoreSet fence = set("fence", "0");
+                Calls.await(Flux.range(0, 20)
+                        .flatMap(number -> store.set(set("k" + number, "1")))
+                        .then(store.set(fence)));
+                List<ExpectedValue> expected = List.of(new ExpectedValue("fence", fence.value()));
+
+                Calls.await(store.transact(List.of(set("fence", "1"), set("k0", "2")), expected));
+
+                assertThat(Calls.failureOf(store.transact(List.of(set("k0", "3")), expected)))
+                        .isInstanceOf(UnexpectedValueException.class);
+                assertThat(get(store, "k0").value().bytes()).asString(UTF_8).isEqualTo("2");
+                assertThat(Calls.result(store.keysLike("k%").count())).isEqualTo(20);
+            }
+        }
+    }
+
+    @Test
+    void the_migration_waits_for_that_of_daprd() throws SQLException {
+        sql.execute(
+                "create table dapr_metadata (key text primary key, value text); insert into dapr_metadata values ('lock', 'lock')");
+        CompletableFuture<Void> started;
+        try (Connection daprd = server.database("postgres").getConnection();
+                Statement statement = daprd.createStatement()) {
+            statement.execute("begin; select from dapr_metadata where key = 'lock' for update");
+            started = create("v1", Map.of()).init().toFuture();
+            awaitBlocked();
+            sql.execute(EARLIER_TABLES.get("v1"));
+        }
+        assertThat(started).succeedsWithin(Calls.TIMEOUT);
+    }
+
+    private static void awaitBlocked() {
+        await().atMost(Calls.TIMEOUT).until(() -> !column("select locktype from pg_locks where not granted")
+                .isEmpty());
+    }
+
+    @Test
+    void tables_that_do_not_fit_are_refused_and_stay_as_they_are() {
+        open("v1", Map.of());
+        List<String> before = structure();
+
+        assertThat(Calls.failureOf(create("v2", Map.of()).init())).hasMessageContaining("tablePrefix in v2");
+        assertThat(Calls.failureOf(create("v1", Map.of("tableName", "other")).init()))
+                .hasMessageContaining("a metadataTableName of its own");
+        assertThat(structure()).isEqualTo(before);
+        sql.execute("update dapr_metadata set value = '4' where key = 'migrations'");
+        assertThat(Calls.failureOf(create("v1", Map.of()).init())).hasMessageContaining("has format version 4");
+        assertThatThrownBy(() -> create("v1", Map.of("tableName", "a b")))
+                .isInstanceOf(InvalidComponentException.class);
+    }
+
+    @Test
+    void expired_rows_are_deleted_and_the_cleanup_is_recorded_for_daprd() {
+        StateStore store = open(
+                "v2", Map.of("tablePrefix", "public.shop_", "metadataTableName", "meta", "cleanupInterval", "50ms"));
+        Calls.await(store.set(set("kept", "1")));
+        sql.execute(
+                "insert into shop_state (key, value, expires_at) select n, '', 'epoch' from generate_series(1, 2500) n");
+
+        await().atMost(Calls.TIMEOUT)
+                .until(() -> column("select key from shop_state").equals(List.of("kept")));
+        assertThat(column("select key from meta"))
+                .containsExactlyInAnyOrder(
+                        "lock", "migrations-state-v2-public.shop_", "last-cleanup-state-v2-public.shop_");
+    }
+
+    @Test
+    void an_expected_absence_sees_a_row_that_is_being_inserted() throws SQLException {
+        StateStore store = open("v2", Map.of());
+        CompletableFuture<Void> late;
+        try (Connection other = server.database("postgres").getConnection();
+                Statement statement = other.createStatement()) {
+            statement.execute("begin; insert into state (key, value) values ('fence', 'theirs')");
+            late = store.transact(List.of(set("data", "1")), List.of(new ExpectedValue("fence", null)))
+                    .toFuture();
+            awaitBlocked();
+            statement.execute("commit");
+        }
+        assertThat(late)
+                .failsWithin(Calls.TIMEOUT)
+                .withThrowableThat()
+                .withCauseInstanceOf(UnexpectedValueException.class);
+        assertThat(column("select key from state")).containsExactly("fence");
+    }
+
+    @Test
+    void what_postgresql_cannot_store_fails_alone() {
+        StateStore store = open("v1", Map.of());
+
+        Throwable failure = Calls.failureOf(
+                store.bulk(List.of(set("a", "1"), set("zero\0", "1"), set("value", "\"\\u0000\""), set("a", "2"))));
+
+        assertThat(failure)
+                .hasMessageContaining("U+0000")
+                .isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
+                        .containsOnlyKeys("zero\0", "value"));
+        assertThat(column("select key || value::text from state")).containsExactly("a2");
+    }
+
+    @Test
+    void long_results_are_complete() {
+        StateStore store = open("v2", Map.of());
+        List<String> keys =
+                IntStream.range(0, 2100).mapToObj(number -> "k" + number).toList();
+        Calls.await(store.bulk(
+                keys.stream().<StoreOperation>map(key -> set(key, "1")).toList()));
+        sql.execute("update state set value = repeat('x', 1 << 21)::bytea where key in ('k1', 'k2', 'k3')");
+
+        assertThat(Calls.result(store.keysLike("k%").collectList()))
+                .hasSize(2100)
+                .doesNotHaveDuplicates();
+        assertThat(Calls.result(store.bulkGet(keys.stream().map(StoreGet::new).toList(), 2)
+                        .collectList()))
+                .hasSize(2100)
+                .allMatch(result -> result.value() != null);
+    }
+
+    @Test
+    void queries_compare_numbers_as_numbers_and_keep_texts_as_they_are() {
+        StateStore store = open("v1", Map.of());
+        Calls.await(store.bulk(List.of(
+                set("nine", "{\"n\":9}"),
+                set("ten", "{\"n\":10,\"o'\":{\"$1\":\"\\\\'; $2\"}}"),
+                set("old", "{\"n\":11}"))));
+        sql.execute("update state set expiredate = 'epoch' where key = 'old'");
+
+        for (Compare filter :
+                List.of(new Compare(Operator.GT, "n", 9.5), new Compare(Operator.EQ, "o'.$1", "\\'; $2"))) {
+            assertThat(Calls.result(store.query(new StateQuery(filter, List.of(), 0, null, Map.of())))
+                            .items())
+                    .extracting(StoreGetResult::key)
+                    .containsExactly("ten");
+        }
+    }
+
+    @Test
+    void acknowledged_writes_survive_a_crash_and_the_store_recovers() throws IOException {
+        StateStore store = open("v2", Map.of("maxConns", "2"));
+        Calls.await(Flux.range(0, 200)
+                .flatMap(number -> store.set(set("k" + number, "1")))
+                .then());
+        assertThat(column("select distinct xmin::text from state"))
+                .as("commits")
+                .hasSizeLessThan(200);
+
+        server.kill();
+        StoreSet first = new StoreSet(
+                "after",
+                StateValue.raw(new byte[0]),
+                null,
+                Concurrency.FIRST_WRITE,
+                Consistency.STRONG,
+                null,
+                Map.of());
+        Throwable failure = Calls.failureOf(store.set(first));
+        server.restart();
+
+        assertThat(failure).isInstanceOf(StateStoreUnavailableException.class);
+        await().atMost(Calls.TIMEOUT).ignoreExceptions().untilAsserted(() -> Calls.await(store.set(first)));
+        assertThat(column("select key from state")).hasSize(201);
+    }
+}

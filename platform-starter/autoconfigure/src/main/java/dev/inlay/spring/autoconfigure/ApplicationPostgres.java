@@ -1,0 +1,116 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.component.InvalidComponentException;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import io.r2dbc.spi.Option;
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the application's PostgreSQL: that of JDBC, otherwise that of R2DBC, each from its connection details or its properties. Spring
+ * Boot's types for them have another name in each generation, and may be absent.
+ */
+final class ApplicationPostgres {
+
+    private final Binder binder;
+    private final @Nullable Object jdbc;
+    private final @Nullable Object r2dbc;
+
+    /** Gets the beans at once: components are created on threads that must not wait for the application context. */
+    ApplicationPostgres(ApplicationContext context) {
+        binder = Binder.get(context.getEnvironment());
+        jdbc = details(context, "jdbc", "JdbcConnectionDetails");
+        r2dbc = details(context, "r2dbc", "R2dbcConnectionDetails");
+    }
+
+    private static @Nullable Object details(ApplicationContext context, String technology, String name) {
+        List<?> beans = Stream.of("autoconfigure." + technology, technology + ".autoconfigure")
+                .flatMap(part -> beansOfType(context, "org.springframework.boot." + part + "." + name).stream())
+                // These repeat the properties, and fail if there are none.
+                .filter(bean -> !bean.getClass().getSimpleName().startsWith("Properties"))
+                .toList();
+        return beans.size() == 1 ? beans.get(0) : null;
+    }
+
+    /** Creates them if necessary. Empty if the type is absent. */
+    static List<?> beansOfType(ApplicationContext context, String type) {
+        ClassLoader loader = context.getClassLoader();
+        return ClassUtils.isPresent(type, loader)
+                ? List.copyOf(context.getBeansOfType(ClassUtils.resolveClassName(type, loader), false, false)
+                        .values())
+                : List.of();
+    }
+
+    /** @throws InvalidComponentException if the application has no PostgreSQL, or a setting that the component cannot honour */
+    String connectionString() {
+        String url = ofJdbc("getJdbcUrl", "jdbc-url", "url");
+        if (url != null && url.startsWith(PostgresUrl.JDBC)) {
+            Map<String, String> settings = new LinkedHashMap<>(map("spring.datasource.hikari.data-source-properties"));
+            PostgresUrl.put(settings, "user", ofJdbc("getUsername", "username", "username"));
+            PostgresUrl.put(settings, "password", ofJdbc("getPassword", "password", "password"));
+            PostgresUrl.put(settings, "currentSchema", property("spring.datasource.hikari.schema"));
+            return PostgresUrl.ofJdbc(url, settings);
+        }
+        ConnectionFactoryOptions options = r2dbcOptions();
+        String fromR2dbc = options == null ? null : PostgresUrl.ofR2dbc(options);
+        if (fromR2dbc == null) {
+            throw new InvalidComponentException(
+                    "metadata field 'connectionString' is missing, and the application has no"
+                            + " PostgreSQL (expected: that field, spring.datasource.url as jdbc:postgresql://<host>/<database>, or"
+                            + " spring.r2dbc.url)");
+        }
+        return fromR2dbc;
+    }
+
+    private @Nullable String ofJdbc(String getter, String ofHikari, String name) {
+        if (jdbc != null) {
+            return (String) call(jdbc, getter);
+        }
+        String value = property("spring.datasource.hikari." + ofHikari);
+        return value == null ? property("spring.datasource." + name) : value;
+    }
+
+    private @Nullable ConnectionFactoryOptions r2dbcOptions() {
+        if (r2dbc != null) {
+            return (ConnectionFactoryOptions) call(r2dbc, "getConnectionFactoryOptions");
+        }
+        String url = property("spring.r2dbc.url");
+        if (url == null) {
+            return null;
+        }
+        // As in Spring Boot, the login and the database of the URL come first.
+        Map<String, String> others = new LinkedHashMap<>();
+        PostgresUrl.put(others, "user", property("spring.r2dbc.username"));
+        PostgresUrl.put(others, "password", property("spring.r2dbc.password"));
+        PostgresUrl.put(others, "database", property("spring.r2dbc.name"));
+        ConnectionFactoryOptions.Builder builder = ConnectionFactoryOptions.builder();
+        others.forEach((name, value) -> builder.option(Option.valueOf(name), value));
+        builder.from(ConnectionFactoryOptions.parse(url));
+        map("spring.r2dbc.properties").forEach((name, value) -> builder.option(Option.valueOf(name), value));
+        return builder.build();
+    }
+
+    private @Nullable String property(String name) {
+        return binder.bind(name, String.class).orElse(null);
+    }
+
+    private Map<String, String> map(String name) {
+        return binder.bind(name, Bindable.mapOf(String.class, String.class)).orElseGet(Map::of);
+    }
+
+    private static @Nullable Object call(Object details, String getter) {
+        Method method = Objects.requireNonNull(ReflectionUtils.findMethod(details.getClass(), getter));
+        ReflectionUtils.makeAccessible(method);
+        return ReflectionUtils.invokeMethod(method, details);
+    }
+}

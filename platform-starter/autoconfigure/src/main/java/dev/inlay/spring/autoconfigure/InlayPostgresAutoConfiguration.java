@@ -1,0 +1,62 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.annotation.InternalApi;
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.spring.InlayProperties;
+import java.util.List;
+import org.springframework.beans.BeanUtils;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.util.ClassUtils;
+
+/**
+ * {@link AutoConfiguration Auto-configuration} for PostgreSQL components: one that names no server uses the application's database. That
+ * database never becomes the default store by itself, since an application would lose its state by adding a library.
+ */
+@AutoConfiguration
+@ConditionalOnClass(name = InlayPostgresAutoConfiguration.STATE_FACTORY)
+@ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
+@InternalApi
+public class InlayPostgresAutoConfiguration {
+
+    private static final String PACKAGE = "dev.inlay.component.postgres.";
+
+    static final String STATE_FACTORY = PACKAGE + "PostgresStateStoreFactory";
+
+    private static final List<String> SCHEMA_OWNERS = List.of(
+            "org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer",
+            "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer",
+            "liquibase.integration.spring.SpringLiquibase",
+            "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer");
+
+    @Bean
+    ComponentFactory inlayPostgresStateStoreFactory(ApplicationContext context, InlayProperties properties) {
+        if (properties.components().values().stream()
+                .anyMatch(each -> "state.postgresql".equalsIgnoreCase(each.type()))) {
+            // The store starts with the runtime, and these may be the only ones that have the right to create its
+            // tables.
+            SCHEMA_OWNERS.forEach(owner -> ApplicationPostgres.beansOfType(context, owner));
+        }
+        return withApplicationsDatabase(STATE_FACTORY, context);
+    }
+
+    @Bean
+    ComponentFactory inlayPostgresBrokerFactory(ApplicationContext context) {
+        return withApplicationsDatabase(PACKAGE + "PostgresBrokerFactory", context);
+    }
+
+    @Bean
+    ComponentFactory inlayPostgresLockStoreFactory(ApplicationContext context) {
+        return withApplicationsDatabase(PACKAGE + "PostgresLockStoreFactory", context);
+    }
+
+    private static ComponentFactory withApplicationsDatabase(String factory, ApplicationContext context) {
+        Class<?> type = ClassUtils.resolveClassName(factory, context.getClassLoader());
+        return new DefaultConnectionFactory(
+                BeanUtils.instantiateClass(type, ComponentFactory.class),
+                new ApplicationPostgres(context)::connectionString);
+    }
+}

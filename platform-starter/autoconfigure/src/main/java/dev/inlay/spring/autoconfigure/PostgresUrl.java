@@ -1,0 +1,146 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.component.InvalidComponentException;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import io.r2dbc.spi.Option;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the settings of the drivers for JDBC and R2DBC to a connection string of libpq. What only tunes a driver is left out; what
+ * protects the connection is kept or refused.
+ */
+final class PostgresUrl {
+
+    static final String JDBC = "jdbc:postgresql:";
+
+    /** The names in libpq, by those of both drivers. */
+    private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry("user", "user"),
+            Map.entry("password", "password"),
+            Map.entry("database", "dbname"),
+            Map.entry("options", "options"),
+            Map.entry("schema", "search_path"),
+            Map.entry("currentSchema", "search_path"),
+            Map.entry("ApplicationName", "application_name"),
+            Map.entry("applicationName", "application_name"),
+            Map.entry("sslmode", "sslmode"),
+            Map.entry("sslMode", "sslmode"),
+            Map.entry("sslrootcert", "sslrootcert"),
+            Map.entry("sslRootCert", "sslrootcert"),
+            Map.entry("sslcert", "sslcert"),
+            Map.entry("sslCert", "sslcert"),
+            Map.entry("sslkey", "sslkey"),
+            Map.entry("sslKey", "sslkey"),
+            Map.entry("sslpassword", "sslpassword"),
+            Map.entry("sslPassword", "sslpassword"),
+            Map.entry("channelBinding", "channel_binding"),
+            Map.entry("gssEncMode", "gssencmode"),
+            Map.entry("requireAuth", "require_auth"));
+
+    /** These name classes of the driver, or another way to the server. */
+    private static final List<String> REFUSED = List.of(
+            "socketFactory",
+            "sslfactory",
+            "sslhostnameverifier",
+            "sslpasswordcallback",
+            "authenticationPluginClassName",
+            "socket",
+            "sslHostnameVerifier",
+            "sslContextBuilderCustomizer",
+            "service");
+
+    private PostgresUrl() {}
+
+    /** @param defaults for what the URL does not have */
+    static String ofJdbc(String url, Map<String, String> defaults) {
+        String[] parts = url.substring(JDBC.length()).split("\\?", 2);
+        Map<String, String> settings = new HashMap<>(defaults);
+        for (String parameter : parts.length < 2 ? new String[0] : parts[1].split("&", -1)) {
+            String[] pair = parameter.split("=", 2);
+            settings.put(pair[0], pair.length < 2 ? "true" : decode(pair[1]));
+        }
+        boolean hasHost = parts[0].startsWith("//");
+        String[] address = (hasHost ? parts[0].substring(2) : "localhost/" + parts[0].replace("/", "")).split("/", 2);
+        put(settings, "database", address.length < 2 ? null : decode(address[1]));
+        if (settings.remove("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory")) {
+            settings.putIfAbsent("sslrootcert", "system");
+        }
+        return of(address[0], settings);
+    }
+
+    /** Null for another database. */
+    static @Nullable String ofR2dbc(ConnectionFactoryOptions options) {
+        Map<String, String> settings = new HashMap<>();
+        for (List<String> names :
+                List.of(List.copyOf(NAMES.keySet()), REFUSED, List.of("driver", "protocol", "host", "port", "ssl"))) {
+            for (String name : names) {
+                Object value = options.getValue(Option.valueOf(name));
+                put(settings, name, value == null ? null : text(value));
+            }
+        }
+        if (!(settings.get("driver") + ":" + settings.get("protocol")).contains("postgres")) {
+            return null;
+        }
+        settings.computeIfPresent(
+                "sslMode", (name, mode) -> mode.toLowerCase(Locale.ROOT).replace('_', '-'));
+        // This driver separates them by semicolons.
+        settings.computeIfPresent(
+                "options", (name, all) -> "-c " + all.replace(" ", "\\ ").replace(";", " -c "));
+        String port = settings.get("port");
+        return of(settings.getOrDefault("host", "localhost") + (port == null ? "" : ":" + port), settings);
+    }
+
+    /** An option of R2DBC as a URL has it. */
+    private static String text(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(each -> each.getKey() + "=" + each.getValue())
+                    .collect(Collectors.joining(";"));
+        }
+        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+
+    private static String of(String hosts, Map<String, String> settings) {
+        for (String name : REFUSED) {
+            if (settings.containsKey(name)) {
+                throw new InvalidComponentException("the application's connection to PostgreSQL has the setting '"
+                        + name + "', which the component cannot use (expected: the metadata field 'connectionString')");
+            }
+        }
+        Map<String, String> translated = new TreeMap<>();
+        NAMES.forEach((name, inLibpq) -> put(translated, inLibpq, settings.get(name)));
+        if (Boolean.parseBoolean(settings.get("ssl"))) {
+            // Unlike libpq, both drivers then verify the server.
+            translated.putIfAbsent("sslmode", "verify-full");
+        }
+        return translated.entrySet().stream()
+                .map(each -> each.getKey() + "="
+                        + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8)
+                                .replace("+", "%20"))
+                .collect(Collectors.joining("&", "postgres://" + hosts + "/?", ""));
+    }
+
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException quotesTheValue) {
+            throw new InvalidComponentException(
+                    "the application's JDBC URL cannot be read (expected: %25 for each % in it)");
+        }
+    }
+
+    static void put(Map<String, String> settings, String name, @Nullable String value) {
+        if (value != null && !value.isEmpty()) {
+            settings.put(name, value);
+        }
+    }
+}

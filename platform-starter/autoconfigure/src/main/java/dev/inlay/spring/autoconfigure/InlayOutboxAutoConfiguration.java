@@ -25,6 +25,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.spi.ConnectionFactory;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -107,7 +108,6 @@ public class InlayOutboxAutoConfiguration {
     Outbox inlayOutbox(
             ObjectProvider<JdbcDatabases> jdbc,
             ObjectProvider<R2dbcDatabase> r2dbc,
-            ObjectProvider<ReactiveTransactionManager> reactiveManagers,
             InlayRuntime runtime,
             AppIdentity app,
             InlayProperties properties,
@@ -124,7 +124,8 @@ public class InlayOutboxAutoConfiguration {
         Outbox outbox = lifecycle.use(new Outbox(
                 Stream.<SqlDatabase>concat(
                                 jdbc.stream().flatMap(each -> each.all().stream()),
-                                r2dbc.stream().flatMap(each -> each.withOthers(reactiveManagers.stream())))
+                                r2dbc.stream()
+                                        .flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
                         .toList(),
                 settings,
                 runtime.client(EventPreparation.class),
@@ -133,6 +134,11 @@ public class InlayOutboxAutoConfiguration {
                 TimeSource.system()));
         meters.ifUnique(registry -> new OutboxMetrics(outbox).bindTo(registry));
         return outbox;
+    }
+
+    /** Injection would leave out beans with {@code defaultCandidate = false}, which Spring Boot recommends for a second database. */
+    private static <T> Stream<T> all(ListableBeanFactory beans, Class<T> type) {
+        return BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, type).values().stream();
     }
 
     /** In tests, events are published when the call returns, and cannot reach another test. */
@@ -196,11 +202,14 @@ public class InlayOutboxAutoConfiguration {
         @Bean
         @Lazy
         JdbcDatabases inlayJdbcDatabases(
-                ObjectProvider<DataSource> dataSources, ObjectProvider<PlatformTransactionManager> managers) {
+                ObjectProvider<DataSource> dataSources,
+                ObjectProvider<PlatformTransactionManager> managers,
+                ListableBeanFactory beans) {
             PlatformTransactionManager unique = managers.getIfUnique();
             return JdbcDatabases.of(
                     dataSources.getIfUnique(),
                     unique != null && !(unique instanceof ResourceTransactionManager),
+                    all(beans, PlatformTransactionManager.class).toList(),
                     managers.stream().toList());
         }
 
@@ -236,12 +245,11 @@ public class InlayOutboxAutoConfiguration {
         @ConditionalOnMissingBean
         ReactiveInbox inlayReactiveInbox(
                 R2dbcDatabase primary,
-                ObjectProvider<ReactiveTransactionManager> managers,
                 AppIdentity app,
                 InlayProperties properties,
                 ListableBeanFactory beans,
                 OutboxLifecycle lifecycle) {
-            return new ReactiveInbox(primary.withOthers(managers.stream())
+            return new ReactiveInbox(primary.withOthers(all(beans, ReactiveTransactionManager.class))
                     .map(database -> inboxTable(database, app, properties, beans, lifecycle))
                     .toList());
         }

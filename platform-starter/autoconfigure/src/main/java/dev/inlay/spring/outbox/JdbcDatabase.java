@@ -52,6 +52,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     private final TransactionProbe probe;
     private final boolean isGlobal;
     private final boolean isPrimary;
+    private final boolean isOutboxOptional;
 
     /** In the caller's transaction. */
     private final NamedParameterJdbcOperations jdbc;
@@ -71,9 +72,15 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     }
 
     JdbcDatabase(DataSource dataSource, boolean isGlobal, boolean isPrimary, Duration timeout) {
+        this(dataSource, isGlobal, isPrimary, false, timeout);
+    }
+
+    JdbcDatabase(
+            DataSource dataSource, boolean isGlobal, boolean isPrimary, boolean isOutboxOptional, Duration timeout) {
         this.dataSource = dataSource;
         this.isGlobal = isGlobal;
         this.isPrimary = isPrimary;
+        this.isOutboxOptional = isOutboxOptional;
         this.jdbc = new NamedParameterJdbcTemplate(dataSource);
         this.probe = new TransactionProbe(dataSource);
         this.limited = new TimeLimitedDataSource(dataSource, timeout);
@@ -85,6 +92,11 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     @Override
     public boolean isPrimary() {
         return isPrimary;
+    }
+
+    @Override
+    public boolean isOutboxOptional() {
+        return isOutboxOptional;
     }
 
     @Override

@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,7 +24,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An application with two databases, none of which is primary. */
+/** An application with three databases, none of which is primary. */
 class SeveralDatabasesTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -58,6 +59,16 @@ class SeveralDatabasesTests {
         JdbcTransactionManager customerTransactions(DataSource customers) {
             return new JdbcTransactionManager(customers);
         }
+
+        @Bean(defaultCandidate = false)
+        DataSource bills() {
+            return database();
+        }
+
+        @Bean(defaultCandidate = false)
+        JdbcTransactionManager billTransactions(@Qualifier("bills") DataSource bills) {
+            return new JdbcTransactionManager(bills);
+        }
     }
 
     @AfterEach
@@ -86,7 +97,7 @@ class SeveralDatabasesTests {
         PublishClient publish = shop.getBean(PublishClient.class);
         broker.rejects = message -> true;
 
-        for (String manager : new String[] {"orderTransactions", "customerTransactions"}) {
+        for (String manager : new String[] {"orderTransactions", "customerTransactions", "billTransactions"}) {
             inTransaction(shop, manager, transaction -> publish.blocking().publish("pubsub", "orders", manager));
             inTransaction(shop, manager, transaction -> {
                 publish.blocking().publish("pubsub", "orders", "rolled back");
@@ -96,9 +107,10 @@ class SeveralDatabasesTests {
 
         assertThat(waiting(shop, "orders")).isOne();
         assertThat(waiting(shop, "customers")).isOne();
+        assertThat(waiting(shop, "bills")).isOne();
         broker.rejects = message -> false;
         await().atMost(LIMIT).untilAsserted(() -> assertThat(broker.events())
-                .containsExactlyInAnyOrder("orderTransactions", "customerTransactions"));
+                .containsExactlyInAnyOrder("orderTransactions", "customerTransactions", "billTransactions"));
     }
 
     @Test
@@ -111,6 +123,17 @@ class SeveralDatabasesTests {
                         .publish("pubsub", "orders", "1")))
                 .withMessageContaining("inlay.outbox.create-tables=true");
         assertThat(broker.events()).isEmpty();
+    }
+
+    @Test
+    void a_manager_that_is_no_default_candidate_publishes_at_once_without_a_table() {
+        ConfigurableApplicationContext shop = start();
+        PublishClient publish = shop.getBean(PublishClient.class);
+
+        inTransaction(shop, "billTransactions", transaction -> {
+            publish.blocking().publish("pubsub", "orders", "1");
+            assertThat(broker.events()).containsExactly("1");
+        });
     }
 
     @Test

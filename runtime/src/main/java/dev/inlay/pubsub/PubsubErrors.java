@@ -5,6 +5,7 @@ import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
+import dev.inlay.internal.failure.Outages;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,13 +31,24 @@ public final class PubsubErrors {
             Map<String, String> metadata,
             @Nullable Throwable cause) {
         ErrorDetail info = new ErrorDetail.Info(reason, metadata);
-        return new InlayException(
-                code,
-                text,
-                cause,
-                code == PubsubError.NOT_FOUND
-                        ? List.of(info)
-                        : List.of(new ErrorDetail.Resource("pubsub", pubsub, "", text), info));
+        List<ErrorDetail> details = code == PubsubError.NOT_FOUND
+                ? List.of(info)
+                : List.of(new ErrorDetail.Resource("pubsub", pubsub, "", text), info);
+        return code == PubsubError.PUBLISH && cause != null && Outages.caused(cause)
+                ? new BrokerUnavailableException(text, cause, details)
+                : new InlayException(code, text, cause, details);
+    }
+
+    private static final class BrokerUnavailableException extends InlayException {
+
+        BrokerUnavailableException(String text, Throwable cause, List<ErrorDetail> details) {
+            super(PubsubError.PUBLISH, text, cause, details);
+        }
+
+        @Override
+        public boolean isRetryable() {
+            return true;
+        }
     }
 
     static InlayException forbidden(String pubsub, String topic, String appId) {

@@ -1,20 +1,15 @@
 package dev.inlay.state;
 
-import dev.inlay.component.ComponentInitException;
 import dev.inlay.error.ComponentError;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.error.InlayException;
+import dev.inlay.internal.failure.Outages;
 import dev.inlay.internal.memory.MemoryLimitException;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
-import java.sql.SQLNonTransientConnectionException;
-import java.sql.SQLTransientException;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
 /** Converts the exceptions of stores and their drivers to those that callers catch. */
@@ -95,17 +90,6 @@ final class StateExceptions {
     }
 
     static boolean isUnavailable(Throwable error) {
-        Throwable cause = error;
-        for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++, cause = cause.getCause()) {
-            if (cause instanceof IOException
-                    || cause instanceof TimeoutException
-                    || cause instanceof SQLTransientException
-                    || cause instanceof SQLNonTransientConnectionException
-                    || cause instanceof ComponentInitException
-                    || (cause instanceof InlayException known && known.isRetryable())) {
-                return true;
-            }
-        }
-        return false;
+        return Outages.caused(error);
     }
 }

@@ -1,8 +1,10 @@
 package dev.inlay.component.kafka;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.failure.BrokerException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** Adds the brokers to the exceptions of the client, and says what they mean. */
@@ -10,7 +12,8 @@ record KafkaFailures(String brokers) {
 
     Throwable of(Throwable error) {
         return error instanceof KafkaException
-                ? new KafkaException("Kafka at " + brokers + ": " + reason(error), error)
+                ? new BrokerException(
+                        "Kafka at " + brokers + ": " + reason(error), error, error instanceof RetriableException)
                 : error;
     }
 

@@ -94,6 +94,11 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.startsWith("22") || code.startsWith("54");
     }
 
+    @Override
+    public boolean isRetryable() {
+        return isUnavailable();
+    }
+
     /** The same with an advice. */
     DatabaseException withAdvice(String advice) {
         return new DatabaseException(code, getMessage() + " (" + advice + ")", this);

@@ -2,6 +2,7 @@ package dev.inlay.component.redis;
 
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorCode;
+import dev.inlay.internal.failure.BrokerException;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateStoreUnavailableException;
 import io.lettuce.core.RedisCommandExecutionException;
@@ -75,8 +76,8 @@ final class RedisFailures {
     }
 
     /** The exception for a failed operation of a message broker. */
-    RedisException ofBroker(Throwable error) {
-        return new RedisException(describe(error), error);
+    BrokerException ofBroker(Throwable error) {
+        return new BrokerException(describe(error), error, isTemporary(error));
     }
 
     private String describe(Throwable error) {

@@ -3,6 +3,8 @@ package dev.inlay.component.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.error.InlayException;
+import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
@@ -13,8 +15,10 @@ import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 
 /** Servers that reject writes. The kits test a failover to a replica with all data. */
 @Tag("slow")
@@ -50,6 +54,28 @@ class ReadOnlyServerTests {
             assertThat(Calls.failureOf(store.transact(List.of(WRITE, new StoreDelete("app||b")))))
                     .isInstanceOf(StateStoreUnavailableException.class);
             Calls.await(store.close());
+        }
+    }
+
+    @Test
+    void a_broker_fails_with_a_retryable_error_until_its_server_accepts_writes() throws IOException {
+        BrokerMessage message = new BrokerMessage("orders", new byte[1], Map.of());
+        try (TestRedis primary = TestRedis.startWithStores("min-replicas-to-write 1");
+                BrokerClient client = BrokerClient.open("127.0.0.1:" + primary.port())) {
+            for (Mono<Void> call :
+                    List.of(client.broker().publish(message), client.broker().ping())) {
+                assertThat(Calls.failureOf(call))
+                        .hasMessageContaining("NOREPLICAS")
+                        .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.isRetryable())
+                                .isTrue());
+            }
+
+            primary.commands().configSet("min-replicas-to-write", "0");
+            primary.commands().set("orders", "no stream");
+            assertThat(Calls.failureOf(client.broker().publish(message)))
+                    .hasMessageContaining("WRONGTYPE")
+                    .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.isRetryable())
+                            .isFalse());
         }
     }
 

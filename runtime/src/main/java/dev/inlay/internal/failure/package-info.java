@@ -1,0 +1,5 @@
+/** Tells outages of backing services from other failures. No API. */
+@NullMarked
+package dev.inlay.internal.failure;
+
+import org.jspecify.annotations.NullMarked;

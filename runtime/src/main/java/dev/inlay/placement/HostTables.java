@@ -60,8 +60,7 @@ final class HostTables {
     }
 
     /** Where an actor belongs; null if no host has its type. */
-    @Nullable
-    ActorLocation find(String type, String id) {
+    @Nullable ActorLocation find(String type, String id) {
         TypeHosts hosts = types.get(type);
         return hosts == null ? null : hosts.hosts().get(hosts.ring().owner(id));
     }

@@ -43,8 +43,7 @@ public interface Placement {
     Mono<Void> host(Set<String> types);
 
     /** The location of an actor; null if {@link #locate} has to wait for it. */
-    @Nullable
-    ActorLocation find(String type, String id);
+    @Nullable ActorLocation find(String type, String id);
 
     /** The location of an actor. Waits while it is not known; empty if no instance hosts the type. */
     Mono<ActorLocation> locate(String type, String id);

@@ -339,8 +339,7 @@ final class EventEnvelope {
     }
 
     /** A field that is text; null if it is absent or something else. */
-    @Nullable
-    String text(String name) {
+    @Nullable String text(String name) {
         return EventData.text(fields, name);
     }
 

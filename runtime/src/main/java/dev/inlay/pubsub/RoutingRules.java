@@ -37,8 +37,7 @@ final class RoutingRules {
      *     not have. Dapr does not do that
      * @throws IllegalArgumentException if an expression cannot be evaluated, and no other route takes the event
      */
-    @Nullable
-    String path(Supplier<byte[]> event, boolean skipsFailures) {
+    @Nullable String path(Supplier<byte[]> event, boolean skipsFailures) {
         Map<String, Object> variables = null;
         IllegalArgumentException failure = null;
         for (Rule rule : rules) {

@@ -56,8 +56,7 @@ record RetrySettings(
         Duration interval(int attempt, DoubleSupplier random);
 
         /** After how long no further retry starts; null for no limit. */
-        @Nullable
-        Duration maxElapsed();
+        @Nullable Duration maxElapsed();
     }
 
     /** Delays by the number of failures. */

@@ -13,8 +13,7 @@ import reactor.core.publisher.Mono;
 public interface EventSource<E> {
 
     /** Events with the same key stay in order; null if the order does not matter. Must not call the engine. */
-    @Nullable
-    String key(E event);
+    @Nullable String key(E event);
 
     /** The bytes that the event takes in memory. Must not call the engine. */
     long size(E event);

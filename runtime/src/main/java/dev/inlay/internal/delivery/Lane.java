@@ -72,8 +72,7 @@ final class Lane<E> {
         this.key = key;
     }
 
-    @Nullable
-    Entry<E> first() {
+    @Nullable Entry<E> first() {
         return first;
     }
 
@@ -86,8 +85,7 @@ final class Lane<E> {
         last = entry;
     }
 
-    @Nullable
-    Entry<E> poll() {
+    @Nullable Entry<E> poll() {
         Entry<E> entry = first;
         if (entry != null) {
             first = entry.next;

@@ -85,8 +85,7 @@ final class Window<E> {
      *
      * @param mayStart whether events may begin
      */
-    @Nullable
-    Step<E> next(boolean mayStart) {
+    @Nullable Step<E> next(boolean mayStart) {
         Step<E> step = steps.poll();
         if (step != null) {
             return step;

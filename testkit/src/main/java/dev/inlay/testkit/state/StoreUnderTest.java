@@ -130,8 +130,7 @@ public final class StoreUnderTest {
         Calls.await(store.transact(List.of(operations)));
     }
 
-    @Nullable
-    StoredValue get(String key) {
+    @Nullable StoredValue get(String key) {
         return Calls.await(store.get(new StoreGet(key)));
     }
 

@@ -127,8 +127,7 @@ final class RabbitConnection {
     }
 
     /** Null unless the server has blocked the connection because of a memory or disk alarm. */
-    @Nullable
-    IOException refusal() {
+    @Nullable IOException refusal() {
         String reason = refusal;
         return reason == null ? null : new IOException("RabbitMQ accepts no messages at the moment: " + reason);
     }

@@ -98,8 +98,7 @@ final class Unsettled {
     }
 
     /** Null for a message that has been renewed, and so is being handled already. */
-    @Nullable
-    Entry add(String consumer, long tag, boolean isRedelivered, BrokerMessage message) {
+    @Nullable Entry add(String consumer, long tag, boolean isRedelivered, BrokerMessage message) {
         Entry renewed = isRedelivered && !requeued.isEmpty() ? takeRequeued(message) : null;
         Entry entry = renewed == null ? new Entry(message, isRedelivered, time.nanoTime()) : renewed;
         entry.consumer = consumer;

@@ -46,8 +46,7 @@ record ApplicationRedis(
     }
 
     /** The client resources of a component; null to create some. */
-    @Nullable
-    ClientResources resources(ComponentContext context, RedisConnectionSettings settings) {
+    @Nullable ClientResources resources(ComponentContext context, RedisConnectionSettings settings) {
         return resources == null ? null : RedisClientBuilder.derivedResources(resources, settings, context.time());
     }
 }

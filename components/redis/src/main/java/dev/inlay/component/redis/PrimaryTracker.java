@@ -54,8 +54,7 @@ final class PrimaryTracker extends FirstHandler {
     }
 
     /** The server for a new connection; null if no Sentinel has announced one. */
-    @Nullable
-    RedisAddress lookUp() {
+    @Nullable RedisAddress lookUp() {
         RedisAddress current = primary;
         lookedUp = current;
         return current;
@@ -87,8 +86,7 @@ final class PrimaryTracker extends FirstHandler {
      * Why no command may be sent now; null if it may. During a promotion the old primary still confirms writes that the
      * new one never gets.
      */
-    @Nullable
-    PromotionException rejection() {
+    @Nullable PromotionException rejection() {
         Long since = promotingSince;
         return since != null && time.since(since).compareTo(MAX_PROMOTION) < 0 ? new PromotionException() : null;
     }

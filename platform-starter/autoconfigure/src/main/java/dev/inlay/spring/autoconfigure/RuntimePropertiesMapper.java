@@ -135,8 +135,7 @@ final class RuntimePropertiesMapper {
     }
 
     /** Returns a warning if the application runs in a cluster without a state store; otherwise null. */
-    @Nullable
-    String missingStoreWarning(InlayRuntime runtime) {
+    @Nullable String missingStoreWarning(InlayRuntime runtime) {
         String store = properties.state().defaultStore();
         boolean isConfigured = properties.state().embedded() != null
                 || runtime.components().stream()

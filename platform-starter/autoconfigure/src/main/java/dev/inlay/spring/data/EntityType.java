@@ -89,8 +89,7 @@ final class EntityType<T> {
                                         found.group().charAt(0)));
     }
 
-    @Nullable
-    Object id(T entity) {
+    @Nullable Object id(T entity) {
         return accessor(entity).getProperty(id);
     }
 
@@ -123,8 +122,7 @@ final class EntityType<T> {
     }
 
     /** Null if the entity has never been saved, or if its class has no version. */
-    @Nullable
-    Object version(T entity) {
+    @Nullable Object version(T entity) {
         if (version == null) {
             return null;
         }

@@ -40,7 +40,7 @@ final class Selection<E> {
                     "a sort cannot ignore case (cure: sort by a property that is in lower case)");
         }
         Comparator<?> comparator = new PathSortAccessor().resolve(new KeyValueQuery<>(sort));
-        return comparator == null ? (one, other) -> 0 : (Comparator<Object>) comparator;
+        return comparator == null ? (unusedOne, unusedOther) -> 0 : (Comparator<Object>) comparator;
     }
 
     void add(E element) {

@@ -118,8 +118,7 @@ record EventEndpoint(String path, @Nullable EndpointBody body) {
     }
 
     /** Calls the method by its path; null if the runtime is to do that with the whole event. */
-    @Nullable
-    EventHandler handler(AppChannel application, String appId) {
+    @Nullable EventHandler handler(AppChannel application, String appId) {
         EndpointBody writer = body;
         if (writer == null) {
             return null;

@@ -41,8 +41,7 @@ public final class BatchedDatabase {
 
     /** Work with the connection. */
     public interface Work<T> {
-        @Nullable
-        T run(Connection connection) throws SQLException;
+        @Nullable T run(Connection connection) throws SQLException;
     }
 
     /** Work without a result. */

@@ -6,6 +6,7 @@ import dev.inlay.codec.JsonText;
 import dev.inlay.codec.TypedValue;
 import dev.inlay.internal.event.Base64Data;
 import dev.inlay.internal.event.ContentType;
+import dev.inlay.internal.event.TypedData;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -135,10 +136,17 @@ final class EventData {
      */
     static @Nullable Object decode(Map<String, byte[]> fields, Type target, JsonCodec json) {
         ContentType type = type(fields);
+        // Without a type the data are JSON, so a string stays one. It is parsed only for a target that needs that.
+        if (type.mediaType().isEmpty()
+                && (target == TypedData.class || (target == Object.class && !fields.containsKey(BASE64)))) {
+            type = ContentType.JSON;
+        }
         byte[] data = read(fields, type);
         boolean isEncoded = isText(fields.get(BASE64));
         if (target == byte[].class) {
             return data;
+        } else if (target == TypedData.class) {
+            return new TypedData(data, type);
         } else if (data.length == 0) {
             return target == String.class && (isEncoded || fields.containsKey(DATA)) ? "" : null;
         }

@@ -28,7 +28,8 @@ record DataBody(List<String> consumes, boolean takesObject) implements EndpointB
     public byte[] write(CloudEvent<?> event, MessageHeaders.Builder headers) {
         byte[] data = event.data() instanceof byte[] bytes ? bytes : new byte[0];
         event.extensions().forEach((name, value) -> headers.set("ce-" + name, value.toString()));
-        headers.set("content-type", contentType(EndpointBody.contentType(event), data))
+        String declared = String.valueOf(event.extensions().getOrDefault("datacontenttype", "application/json"));
+        headers.set("content-type", contentType(declared, data))
                 .set("ce-specversion", "1.0")
                 .set("ce-id", event.id())
                 .set("ce-source", event.source())

@@ -12,9 +12,4 @@ interface EndpointBody {
 
     /** Returns the body, and adds the headers that describe it. */
     byte[] write(CloudEvent<?> event, MessageHeaders.Builder headers);
-
-    /** The content type of an event's data. */
-    static String contentType(CloudEvent<?> event) {
-        return String.valueOf(event.extensions().getOrDefault("datacontenttype", "application/json"));
-    }
 }

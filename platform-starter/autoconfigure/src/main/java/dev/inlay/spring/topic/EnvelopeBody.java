@@ -3,6 +3,7 @@ package dev.inlay.spring.topic;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
 import dev.inlay.internal.event.ContentType;
+import dev.inlay.internal.event.TypedData;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
 import java.lang.reflect.Type;
@@ -21,7 +22,7 @@ record EnvelopeBody(Class<?> target) implements EndpointBody {
 
     @Override
     public Type dataType() {
-        return target == String.class ? String.class : byte[].class;
+        return target == String.class || target == byte[].class ? target : TypedData.class;
     }
 
     @Override
@@ -34,8 +35,8 @@ record EnvelopeBody(Class<?> target) implements EndpointBody {
         fields.put("type", JsonText.string(event.type()));
         fields.put("time", JSON.encode(event.time()));
         fields.put("subject", JSON.encode(event.subject()));
-        if (event.data() instanceof byte[] data && target != byte[].class) {
-            addData(data, ContentType.of(EndpointBody.contentType(event)), fields);
+        if (event.data() instanceof TypedData data) {
+            addData(data.bytes(), data.type(), fields);
         } else {
             fields.put("data", JSON.encode(event.data()));
         }

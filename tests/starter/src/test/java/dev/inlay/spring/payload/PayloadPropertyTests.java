@@ -277,6 +277,21 @@ class PayloadPropertyTests {
     }
 
     @Example
+    void dataWithoutAContentTypeKeepTheirJsonType() {
+        for (Object data : List.of("123", "true", "null", "\"quoted\"", "[1]", "", 123, true, List.of(1))) {
+            Map<String, Object> sent =
+                    Map.of("specversion", "1.0", "id", "1", "source", "till", "type", "sold", "data", data);
+
+            Publishing.produce(deployment, "attributes", JsonCodec.standard().encode(sent), Map.of());
+
+            assertThat(deployment.arrivals.take())
+                    .hasSize(2)
+                    .allSatisfy((way, event) ->
+                            assertThat(((CloudEvent<?>) event).data()).as(way).isEqualTo(data));
+        }
+    }
+
+    @Example
     void metadataDoNotChangeHowAnEventIsRead() {
         for (String type : List.of("application/json", "application/octet-stream")) {
             publish("events", PARCEL, new PublishOptions("", Publishing.headers("ce_", "content-type", type), false));

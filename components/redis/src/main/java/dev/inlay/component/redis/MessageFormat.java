@@ -2,9 +2,13 @@ package dev.inlay.component.redis;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.JsonText;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.pubsub.BrokerMessage;
 import io.lettuce.core.StreamMessage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +30,25 @@ record MessageFormat(JsonCodec json) {
     }
 
     BrokerMessage read(StreamMessage<String, byte[]> message) {
-        byte[] data = message.getBody().getOrDefault(DATA, new byte[0]);
-        return new BrokerMessage(message.getStream(), data, metadata(message));
+        byte[] data = message.getBody().get(DATA);
+        return new BrokerMessage(
+                message.getStream(), data == null ? otherFields(message.getBody()) : data, metadata(message));
+    }
+
+    /**
+     * Names and values in turn, as a JSON array. An object would be delivered as the data of an event, and a listener that ignores
+     * unknown fields would acknowledge it.
+     */
+    private byte[] otherFields(Map<String, byte[]> fields) {
+        List<byte[]> items = new ArrayList<>();
+        fields.forEach((name, value) -> {
+            if (!name.equals(METADATA)) {
+                String text = ContentType.TEXT.asUtf8(value);
+                items.add(JsonText.string(name));
+                items.add(text == null ? json.encode(Map.of("base64", value)) : JsonText.string(text));
+            }
+        });
+        return items.isEmpty() ? new byte[0] : JsonText.list(items);
     }
 
     private Map<String, String> metadata(StreamMessage<String, byte[]> message) {

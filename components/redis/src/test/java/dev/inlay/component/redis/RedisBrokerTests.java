@@ -87,6 +87,19 @@ class RedisBrokerTests {
     }
 
     @Test
+    void an_entry_without_data_keeps_its_fields() {
+        try (BrokerClient client = BrokerClient.open(redis().address()).subscribe(topic)) {
+            redis().commands().xadd(topic, "number", "7", "city", "Zürich", "metadata", "{}");
+            String binary = "return redis.call('XADD', KEYS[1], '*', 'image', string.char(255))";
+            redis().commands().eval(binary, ScriptOutputType.VALUE, topic);
+
+            eventually(() -> assertThat(client.received)
+                    .containsExactlyInAnyOrder(
+                            "[\"number\",\"7\",\"city\",\"Zürich\"]", "[\"image\",{\"base64\":\"/w==\"}]"));
+        }
+    }
+
+    @Test
     void a_topic_keeps_about_the_configured_number_of_messages() {
         try (BrokerClient client = BrokerClient.open(redis().address(), "maxLenApprox", "100")) {
             for (int i = 0; i < 1000; i++) {

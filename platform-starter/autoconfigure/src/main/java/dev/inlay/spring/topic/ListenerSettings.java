@@ -10,13 +10,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.core.env.Environment;
@@ -28,6 +33,8 @@ final class ListenerSettings {
 
     private static final String ALL = "inlay.pubsub.listener";
     private static final String BY_ID = "inlay.pubsub.listeners";
+    private static final Pattern DOTTED_ID =
+            Pattern.compile(Pattern.quote(BY_ID) + "\\.([^.]+\\..+)\\.(concurrency|retry\\.[^.]+)");
 
     private final Map<String, String> defaults;
     private final Map<String, Map<String, String>> byId = new HashMap<>();
@@ -41,9 +48,31 @@ final class ListenerSettings {
         Binder binder = Binder.get(environment);
         this.allowsUnknownIds = binder.bind("inlay.isolated", Boolean.class).orElse(false);
         this.defaults = metadata(ALL, binder.bindOrCreate(ALL, Bindable.of(Listener.class), strict()));
-        binder.bind(BY_ID, Bindable.mapOf(String.class, Listener.class), strict())
-                .orElse(Map.of())
-                .forEach((id, listener) -> byId.put(id, metadata(BY_ID + "." + id, listener)));
+        listeners(binder).forEach((id, listener) -> byId.put(id, metadata(BY_ID + "." + id, listener)));
+    }
+
+    private static Map<String, Listener> listeners(Binder binder) {
+        try {
+            return binder.bind(BY_ID, Bindable.mapOf(String.class, Listener.class), strict())
+                    .orElse(Map.of());
+        } catch (BindException e) {
+            if (e.getCause() instanceof UnboundConfigurationPropertiesException unbound) {
+                unbound.getUnboundProperties().forEach(ListenerSettings::checkBrackets);
+            }
+            throw e;
+        }
+    }
+
+    private static void checkBrackets(ConfigurationProperty property) {
+        String name = property.getName().toString();
+        Matcher dotted = DOTTED_ID.matcher(name);
+        if (dotted.matches()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    name,
+                    property.getValue(),
+                    "The name of a listener with a dot needs brackets: " + BY_ID + "[" + dotted.group(1) + "]."
+                            + dotted.group(2));
+        }
     }
 
     /** Spring Boot ignores what it cannot bind, such as the properties for a topic with a dot and without brackets. */

@@ -189,7 +189,9 @@ class ListenerPropertiesTests {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             inlay.pubsub.listeners.paymnets.concurrency=2      | only these listeners: [bulk-visits, orders.placed, payments, reports]
-            inlay.pubsub.listeners.orders.placed.concurrency=2 | inlay.pubsub.listeners.orders.placed.concurrency
+            inlay.pubsub.listeners.orders.placed.concurrency=2 | needs brackets: inlay.pubsub.listeners[orders.placed].concurrency
+            inlay.pubsub.listeners.a.b.c.retry.max-attempts=2  | needs brackets: inlay.pubsub.listeners[a.b.c].retry.max-attempts
+            inlay.pubsub.listeners.reports.retry.attempts=2    | were left unbound
             inlay.pubsub.listener.max-attempts=2               | inlay.pubsub.listener.max-attempts
             inlay.pubsub.listener.concurrency=0                | It must be at least 1.
             inlay.pubsub.listener.retry.max-attempts=-1        | It must be at least 1.

@@ -61,7 +61,7 @@ record EventBatch(String pubsub, String topic, String path, Map<String, Received
                 event.isRaw()
                         ? JSON.encode(event.message().data())
                         : event.event().toJson());
-        fields.put("metadata", JSON.encode(event.message().metadata()));
+        fields.put("metadata", JSON.encode(event.metadata()));
         fields.put("contentType", JSON.encode(contentType(event)));
         return JsonText.object(fields);
     }
@@ -77,7 +77,7 @@ record EventBatch(String pubsub, String topic, String path, Map<String, Received
         return new TopicBatch.Entry(
                 id,
                 contentType(event),
-                event.message().metadata(),
+                event.metadata(),
                 event.isRaw() ? null : event.toMessage(MessageHeaders.empty()),
                 event.message().data());
     }

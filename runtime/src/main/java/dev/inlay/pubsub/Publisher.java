@@ -191,8 +191,8 @@ final class Publisher {
     BrokerMessage message(PublishRequest request, MessageHeaders trace, boolean expires) {
         Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         metadata.putAll(request.metadata());
-        // A listed dead letter can have it, and subscribers skip such messages.
-        metadata.remove(DeadLetterMetadata.REQUEUED);
+        // Copied from a dead letter, they would keep the event from expiring, or make subscribers skip it.
+        DeadLetterMetadata.NAMES.forEach(metadata::remove);
         try {
             checkUnicode(metadata);
             BrokerMessage raw = new BrokerMessage(request.topic(), request.data(), metadata);

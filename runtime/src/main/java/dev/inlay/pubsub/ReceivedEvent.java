@@ -3,6 +3,8 @@ package dev.inlay.pubsub;
 import dev.inlay.app.TopicEvent;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +21,16 @@ record ReceivedEvent(String pubsub, BrokerMessage message, EventEnvelope event, 
         return event.isMessage() ? message.data() : event.toJson();
     }
 
+    /** The metadata of the message without its id: events that are published with them would count as duplicates. */
+    Map<String, String> metadata() {
+        if (!message.metadata().containsKey(BrokerMessage.ID)) {
+            return message.metadata();
+        }
+        Map<String, String> metadata = new LinkedHashMap<>(message.metadata());
+        metadata.remove(BrokerMessage.ID);
+        return metadata;
+    }
+
     /** The headers of a call that delivers it: the trace, and the metadata of the message except for reserved names. */
     MessageHeaders headers(MessageHeaders trace) {
         return headers(trace, EventHeaders::isReserved);
@@ -31,9 +43,8 @@ record ReceivedEvent(String pubsub, BrokerMessage message, EventEnvelope event, 
 
     private MessageHeaders headers(MessageHeaders trace, Predicate<String> isLeftOut) {
         MessageHeaders.Builder headers = trace.toBuilder();
-        message.metadata().forEach((name, value) -> {
-            // Events that are published with these headers would have the same id, and count as duplicates.
-            if (!isLeftOut.test(name) && !name.equals(BrokerMessage.ID)) {
+        metadata().forEach((name, value) -> {
+            if (!isLeftOut.test(name)) {
                 headers.set(name, value);
             }
         });

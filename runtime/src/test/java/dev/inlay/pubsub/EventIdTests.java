@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.message.MessageHeaders;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,18 @@ class EventIdTests extends PubsubFixture {
             publish("orders", "same", PublishOptions.DEFAULT);
         }
         assertStableAndDistinct(published, true);
+    }
+
+    @Test
+    void the_metadata_of_a_bulk_delivery_have_no_id_that_a_publisher_could_reuse() {
+        BrokerMessage message = message("same", Map.of(BrokerMessage.ID, "7", "city", "Bern"));
+        ReceivedEvent event =
+                new ReceivedEvent("pubsub", message, EventEnvelope.received(message, "pubsub", true), true, "/");
+        EventBatch batch = new EventBatch("pubsub", "orders", "/", Map.of("1", event));
+
+        assertThat(batch.toJson()).asString(UTF_8).contains("Bern").doesNotContain(BrokerMessage.ID);
+        assertThat(batch.toMessage(MessageHeaders.empty()).entries().get(0).metadata())
+                .containsOnlyKeys("city");
     }
 
     @Test

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PublisherTests extends PubsubFixture {
@@ -17,6 +20,17 @@ class PublisherTests extends PubsubFixture {
         publish("orders", 7, PublishOptions.DEFAULT.withMetadata("deadLetterRequeued", "1"));
 
         await().atMost(LIMIT).until(() -> requests.size() == 1);
+    }
+
+    @Test
+    void an_event_that_is_published_with_the_metadata_of_a_dead_letter_is_no_dead_letter() throws IOException {
+        start("", "");
+        Map<String, String> metadata = new HashMap<>(Map.of("ttlInSeconds", "60"));
+        DeadLetterMetadata.NAMES.forEach(name -> metadata.put(name, "copied"));
+
+        publish("orders", 7, new PublishOptions("", metadata, false));
+
+        assertThat(published.get(0).metadata()).containsOnlyKeys("ttlInSeconds");
     }
 
     @Test

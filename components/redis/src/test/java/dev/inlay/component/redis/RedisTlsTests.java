@@ -10,18 +10,24 @@ import dev.inlay.identity.Svid;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreSet;
+import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.TestCertificate;
 import dev.inlay.time.TimeSource;
-import java.io.IOException;
+import java.io.File;
 import java.math.BigInteger;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
@@ -74,14 +80,14 @@ class RedisTlsTests {
     }
 
     @Test
-    void an_rsa_key_can_be_in_pkcs1_format() throws IOException {
+    void an_rsa_key_can_be_in_pkcs1_format() throws Exception {
         Svid svid = issue(KeyAlgorithm.RSA);
         ASN1Encodable key = PrivateKeyInfo.getInstance(svid.key().getEncoded()).parsePrivateKey();
         connect(svid, Pem.block("RSA PRIVATE KEY", key.toASN1Primitive().getEncoded()));
     }
 
     @Test
-    void an_elliptic_curve_key_can_be_in_sec1_format() throws IOException {
+    void an_elliptic_curve_key_can_be_in_sec1_format() throws Exception {
         Svid svid = issue(KeyAlgorithm.ECDSA);
         BigInteger secret = ((java.security.interfaces.ECPrivateKey) svid.key()).getS();
         connect(
@@ -94,12 +100,46 @@ class RedisTlsTests {
         return CLIENTS.issue(new SpiffeId("clients", "default", "app"), algorithm, Duration.ofDays(1));
     }
 
-    private static void connect(Svid svid, String key) {
-        StateStore store = store(
-                "127.0.0.1",
-                Map.of("caCert", server().authority(), "clientCert", Pem.of(svid.chain()), "clientKey", key));
+    private static void connect(Svid svid, String key) throws Exception {
+        Map<String, String> metadata =
+                Map.of("caCert", server().authority(), "clientCert", Pem.of(svid.chain()), "clientKey", key);
+        readWithoutBouncyCastle(metadata);
+        StateStore store = store("127.0.0.1", metadata);
         run(store.init());
         run(store.close());
+    }
+
+    /** With Bouncy Castle, which only tests have, Netty reads all formats by itself. */
+    @SuppressWarnings("unchecked")
+    private static void readWithoutBouncyCastle(Map<String, String> metadata) throws Exception {
+        List<URL> classPath = new ArrayList<>();
+        for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            classPath.add(new File(path).toURI().toURL());
+        }
+        classPath.removeIf(url -> url.getPath().contains("bouncycastle"));
+        try (URLClassLoader loader =
+                new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            assertThat(loader.getResource("org/bouncycastle/openssl/PEMParser.class"))
+                    .isNull();
+            Object reader = loader.loadClass(ReadManifest.class.getName())
+                    .getConstructor()
+                    .newInstance();
+            ((Consumer<Map<String, String>>) reader).accept(metadata);
+        }
+    }
+
+    /** Loads the key, without connecting. */
+    public static final class ReadManifest implements Consumer<Map<String, String>> {
+        @Override
+        public void accept(Map<String, String> metadata) {
+            RedisStateStoreFactory factory = new RedisStateStoreFactory();
+            factory.create(TestManifest.of(factory)
+                            .with(Map.of("redisHost", "127.0.0.1:1", "enableTLS", "true"))
+                            .with(metadata)
+                            .context())
+                    .close()
+                    .block(Duration.ofSeconds(10));
+        }
     }
 
     @Test

@@ -3,13 +3,13 @@ package dev.inlay.internal.delivery;
 import dev.inlay.internal.delivery.Lane.Entry;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Mono;
@@ -49,8 +49,8 @@ public final class DeliveryEngine<E> {
     private final Window<E> window;
 
     private final Set<Task> tasks = new HashSet<>();
-    private final List<MonoSink<Void>> roomWaiters = new ArrayList<>();
-    private final List<MonoSink<Void>> idleWaiters = new ArrayList<>();
+    private final Waiters roomWaiters;
+    private final Waiters idleWaiters;
     private Phase phase = Phase.NEW;
     private boolean isPaused;
     private boolean isStopping;
@@ -71,6 +71,8 @@ public final class DeliveryEngine<E> {
             TimeSource time,
             Executor executor) {
         this.window = new Window<>(settings);
+        this.roomWaiters = new Waiters(window, () -> window.wantsMore() || isEnding());
+        this.idleWaiters = new Waiters(window, () -> phase == Phase.ENDED || window.isIdle());
         this.source = source;
         this.handler = handler;
         this.time = time;
@@ -156,15 +158,7 @@ public final class DeliveryEngine<E> {
 
     /** Completes when half of the window is free and bytes are left, or when the engine is ending. */
     public Mono<Void> whenRoom() {
-        return Mono.create(waiter -> {
-            synchronized (window) {
-                if (!hasRoomOrEnds()) {
-                    roomWaiters.add(waiter);
-                    return;
-                }
-            }
-            waiter.success();
-        });
+        return roomWaiters.whenMet();
     }
 
     /** Subscribes to {@code fetch} again and again, each time {@link #whenRoom} allows it, until the engine is ending. */
@@ -177,15 +171,7 @@ public final class DeliveryEngine<E> {
 
     /** Completes when no handler is running, as after {@link #pause}. */
     public Mono<Void> whenIdle() {
-        return Mono.create(waiter -> {
-            synchronized (window) {
-                if (phase != Phase.ENDED && !window.isIdle()) {
-                    idleWaiters.add(waiter);
-                    return;
-                }
-            }
-            waiter.success();
-        });
+        return idleWaiters.whenMet();
     }
 
     /** Whether an event of this key has failed or is stalled. A source that can leave its later events in the broker does so. */
@@ -227,10 +213,6 @@ public final class DeliveryEngine<E> {
         synchronized (window) {
             return window.hasFreeSlot();
         }
-    }
-
-    private boolean hasRoomOrEnds() {
-        return window.wantsMore() || isEnding();
     }
 
     private boolean isEnding() {
@@ -328,21 +310,11 @@ public final class DeliveryEngine<E> {
     }
 
     private List<MonoSink<Void>> dueWaiters() {
-        boolean hasRoom = !roomWaiters.isEmpty() && hasRoomOrEnds();
-        boolean isIdle = !idleWaiters.isEmpty() && (window.isIdle() || phase == Phase.ENDED);
-        if (!hasRoom && !isIdle) {
-            return List.of();
-        }
-        List<MonoSink<Void>> due = new ArrayList<>();
-        if (hasRoom) {
-            due.addAll(roomWaiters);
-            roomWaiters.clear();
-        }
-        if (isIdle) {
-            due.addAll(idleWaiters);
-            idleWaiters.clear();
-        }
-        return due;
+        List<MonoSink<Void>> forRoom = roomWaiters.takeDue();
+        List<MonoSink<Void>> forIdle = idleWaiters.takeDue();
+        return forIdle.isEmpty()
+                ? forRoom
+                : Stream.concat(forRoom.stream(), forIdle.stream()).toList();
     }
 
     private void close(@Nullable Throwable error) {

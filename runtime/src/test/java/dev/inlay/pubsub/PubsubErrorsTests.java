@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
 import dev.inlay.internal.failure.BrokerException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,10 @@ class PubsubErrorsTests {
 
     @Test
     void a_publication_that_the_broker_rejects_is_not_retryable() {
-        for (Throwable rejection : List.of(CAUSE, new BrokerException("too large", CAUSE, false))) {
+        for (Throwable rejection : List.of(
+                CAUSE,
+                new BrokerException("too large", CAUSE, false),
+                new BrokerException("access refused", new IOException("closed"), false))) {
             assertThat(PubsubErrors.notPublished("pubsub", "orders", rejection).isRetryable())
                     .isFalse();
         }

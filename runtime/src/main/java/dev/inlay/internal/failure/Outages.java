@@ -18,6 +18,10 @@ public final class Outages {
     public static boolean caused(Throwable error) {
         Throwable cause = error;
         for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++, cause = cause.getCause()) {
+            if (cause instanceof BrokerException classified) {
+                // The broker knows better than the types of its client's exceptions.
+                return classified.isRetryable();
+            }
             if (cause instanceof IOException
                     || cause instanceof TimeoutException
                     || cause instanceof SQLTransientException

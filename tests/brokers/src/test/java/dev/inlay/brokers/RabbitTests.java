@@ -5,6 +5,7 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Connection;
+import dev.inlay.internal.failure.Outages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -173,6 +174,29 @@ class RabbitTests extends RabbitFixture {
     }
 
     @Test
+    void a_publication_that_the_server_refuses_is_not_retryable() throws Exception {
+        MessageBroker broker = open(Map.of());
+        int maxSize;
+        try (Connection connection = server.connect()) {
+            connection.createChannel().exchangeDeclare("internal", "fanout", true, false, true, Map.of());
+            maxSize = String.valueOf(connection.getServerProperties().get("version"))
+                            .startsWith("3.")
+                    ? 128 << 20
+                    : 16 << 20;
+        }
+
+        // The server refuses to declare the first exchange, and to publish to the second.
+        for (String topic : List.of("amq.reserved", "internal")) {
+            assertThat(failureOf(broker.publish(message(topic, "1", ""))))
+                    .hasMessageContaining("ACCESS_REFUSED")
+                    .matches(failure -> !Outages.caused(failure), "is not retryable");
+        }
+        assertThat(failureOf(broker.publish(new BrokerMessage("large", new byte[maxSize + 1], Map.of()))))
+                .hasMessageContaining("PRECONDITION_FAILED")
+                .matches(failure -> !Outages.caused(failure), "is not retryable");
+    }
+
+    @Test
     void a_queue_with_other_settings_is_used_as_it_is() {
         MessageBroker old = open(Map.of("deletedWhenUnused", "false", "maxLen", "100"));
         await(old.createGroup("old", ""));
@@ -203,7 +227,8 @@ class RabbitTests extends RabbitFixture {
                 assertThat(failureOf(broker.ping())).hasMessageContaining("low on memory");
             });
             assertThat(failureOf(broker.publish(message("alarm", "refused", ""))))
-                    .hasMessageContaining("low on memory");
+                    .hasMessageContaining("low on memory")
+                    .matches(Outages::caused, "is retryable");
             subscribe(broker, "alarm", message -> Mono.fromRunnable(() -> received.add(text(message))));
             eventually(() -> assertThat(received).hasSizeGreaterThanOrEqualTo(300));
         } finally {

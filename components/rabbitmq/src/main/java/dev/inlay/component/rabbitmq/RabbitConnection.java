@@ -6,9 +6,11 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.failure.BrokerException;
 import dev.inlay.time.BlockingThreads;
 import java.io.IOException;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,6 +33,8 @@ final class RabbitConnection {
     private static final Logger LOG = LoggerFactory.getLogger(RabbitConnection.class);
     private static final int CLOSE_MILLIS = 5_000;
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
+    private static final Set<Integer> PERMANENT_REJECTIONS =
+            Set.of(AMQP.ACCESS_REFUSED, AMQP.PRECONDITION_FAILED, AMQP.CONTENT_TOO_LARGE);
 
     private final ConnectionFactory factory;
     private final String name;
@@ -179,6 +183,16 @@ final class RabbitConnection {
         return signal != null
                 && signal.getReason() instanceof AMQP.Channel.Close close
                 && close.getReplyCode() == AMQP.NOT_FOUND;
+    }
+
+    /** Like {@link #explained}, and not retryable if the server would reject the same call again. */
+    static Throwable classified(Throwable error) {
+        ShutdownSignalException signal = signal(error);
+        return signal != null
+                        && signal.getReason() instanceof AMQP.Channel.Close close
+                        && PERMANENT_REJECTIONS.contains(close.getReplyCode())
+                ? new BrokerException(close.getReplyText(), error, false)
+                : explained(error);
     }
 
     /** The same error with the words of the server, if it has closed a channel or the connection. */

@@ -7,6 +7,7 @@ import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
@@ -122,7 +123,7 @@ final class RabbitPublisher {
                 if (e instanceof IOException && !RabbitConnection.isRejection(e)) {
                     throw e;
                 }
-                publication.fail(RabbitConnection.explained(e));
+                publication.fail(RabbitConnection.classified(e));
                 return false;
             }
             declared.add(topic);
@@ -146,11 +147,15 @@ final class RabbitPublisher {
         channel = null;
         // One of the exchanges may have been deleted.
         declared.clear();
-        for (Publication publication : lost.end()) {
+        Collection<Publication> unconfirmed = lost.end();
+        // The server does not say which of several messages it has rejected, and the others can succeed later.
+        Throwable failure =
+                unconfirmed.size() == 1 ? RabbitConnection.classified(cause) : RabbitConnection.explained(cause);
+        for (Publication publication : unconfirmed) {
             if (publication.attempts() < MAX_ATTEMPTS) {
                 waiting.addFirst(publication);
             } else {
-                publication.fail(RabbitConnection.explained(cause));
+                publication.fail(failure);
             }
         }
     }

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
-import reactor.netty.tcp.TcpClient;
 import reactor.test.scheduler.VirtualTimeScheduler;
 import reactor.util.retry.Retry;
 
@@ -40,8 +39,6 @@ class PostgresLockStoreKitTests extends LockStoreKit {
 
     @BeforeAll
     static void startServer() throws IOException, SQLException {
-        // Netty reads files when it is first used, which BlockHound would refuse in a call.
-        TcpClient.create().warmup().block(Calls.TIMEOUT);
         server = PostgresServer.start();
         database = server.createDatabase();
         // The store must not depend on the default.

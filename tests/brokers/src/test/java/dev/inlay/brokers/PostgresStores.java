@@ -5,15 +5,9 @@ import dev.inlay.component.postgres.PostgresStateStoreFactory;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.TestManifest;
 import java.util.Map;
-import reactor.netty.tcp.TcpClient;
 
 /** Makes stores of both versions; {@link TestManifest} takes the first one. */
 final class PostgresStores {
-
-    static {
-        // Netty reads files when it is first used, which BlockHound would refuse on the thread of the pool.
-        TcpClient.create().warmup().block();
-    }
 
     private PostgresStores() {}
 

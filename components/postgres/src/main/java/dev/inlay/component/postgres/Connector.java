@@ -18,12 +18,16 @@ import java.util.function.Function;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.tcp.TcpClient;
 
 /** Opens connections to the host that accepts writes, and detects a pooler in front of it. Fails with {@link DatabaseException}. */
 final class Connector implements ConnectionFactory {
 
     /** The time after which the next host is tried as well: one that is switched off refuses nothing. */
     private static final Duration HEAD_START = Duration.ofSeconds(1);
+
+    private static volatile boolean isNettyLoaded;
 
     private final List<Host> hosts;
     private final Map<String, String> sessionSettings;
@@ -61,6 +65,19 @@ final class Connector implements ConnectionFactory {
 
     @Override
     public Mono<PostgresqlConnection> create() {
+        return loadNetty().then(connect());
+    }
+
+    /** Netty reads files and loads native libraries when it is first used, which the pool's thread or an event loop must not do. */
+    private static Mono<Void> loadNetty() {
+        return Mono.defer(() -> isNettyLoaded
+                ? Mono.empty()
+                : Mono.defer(() -> TcpClient.create().warmup())
+                        .subscribeOn(Schedulers.boundedElastic())
+                        .doOnSuccess(done -> isNettyLoaded = true));
+    }
+
+    private Mono<PostgresqlConnection> connect() {
         return Mono.defer(() -> {
             List<Host> order = new ArrayList<>(hosts);
             Collections.rotate(order, -first);

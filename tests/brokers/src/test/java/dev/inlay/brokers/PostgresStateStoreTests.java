@@ -16,6 +16,7 @@ import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
+import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
@@ -271,6 +272,26 @@ class PostgresStateStoreTests {
                 .withThrowableThat()
                 .withCauseInstanceOf(UnexpectedValueException.class);
         assertThat(column("select key from state")).containsExactly("fence");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v2"})
+    void a_transaction_that_has_waited_deletes_what_the_other_one_has_inserted(String version) throws SQLException {
+        StateStore store = open(version, Map.of());
+        Calls.await(store.bulk(List.of(set("count", "0"), set("model", "1"))));
+        CompletableFuture<Void> clear;
+        try (Connection other = server.database("postgres").getConnection();
+                Statement statement = other.createStatement()) {
+            statement.execute("begin; update state set value = '1' where key = 'count';"
+                    + " update state set key = 'item' where key = 'model'");
+            clear = store.transact(List.of(set("count", "0"), new StoreDelete("item"), new StoreDelete("never")))
+                    .toFuture();
+            awaitBlocked();
+            statement.execute("commit");
+        }
+        assertThat(clear).succeedsWithin(Calls.TIMEOUT);
+        assertThat(get(store, "count").value().bytes()).asString(UTF_8).isEqualTo("0");
+        assertThat(Calls.result(store.keysLike("%").collectList())).containsExactly("count");
     }
 
     @Test

@@ -75,12 +75,13 @@ final class StateStatements {
     /**
      * Locks the rows in the order of their keys, checks them, and then writes. A row that does not exist cannot be locked, so one with a
      * check is inserted without a fallback: if another transaction was faster, the statement fails as a whole, and can be repeated. A
-     * claim, which has no value, is inserted as an expired row.
+     * claim, which has no value, is inserted as an expired row. So is a transaction's delete of a row that the statement does not see:
+     * another transaction, for which this one waits, may have inserted it.
      */
     private static String change(StateTable table) {
         StateLayout layout = table.layout();
         String values = "w.key, " + layout.values("w.content", "w.is_binary")
-                + ", case when w.kind = 'CLAIM' then 'epoch' else " + expiry("w.ttl") + " end";
+                + ", case when w.kind <> 'SET' then 'epoch' else " + expiry("w.ttl") + " end";
         return """
                 with checks as materialized (
                   select * from unnest($1::text[], $2::text[], $3::bytea[]) with ordinality c(key, kind, operand, number)),
@@ -104,7 +105,8 @@ final class StateStatements {
                   left join locked l on l.key = w.key
                   where not ($10 and exists (select from failed)) and w.key not in (select key from failed)),
                 upserted as (
-                  %5$s select %6$s from writes w where w.kind = 'SET' and (w.is_locked or not w.is_checked) order by w.key %7$s),
+                  %5$s select %6$s from writes w where w.kind = 'SET' and (w.is_locked or not w.is_checked)
+                    or w.kind = 'DELETE' and $10 and not w.is_locked order by w.key %7$s),
                 inserted as (
                   %5$s select %6$s from writes w where w.kind <> 'DELETE' and w.is_checked and not w.is_locked order by w.key),
                 deleted as (

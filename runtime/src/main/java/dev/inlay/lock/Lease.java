@@ -52,7 +52,17 @@ final class Lease implements HeldLock {
      *
      * @param sentAt when the request was sent, by {@link TimeSource#nanoTime()}
      */
-    record Grant(String store, String resource, String owner, Duration lease, long token, long sentAt) {}
+    record Grant(String store, String resource, String owner, Duration lease, long token, long sentAt) {
+
+        /** The same lock after a confirmed renewal that was sent at this time. */
+        Grant renewedAt(long renewalSentAt) {
+            return new Grant(store, resource, owner, lease, token, renewalSentAt);
+        }
+
+        long deadline() {
+            return sentAt + lease.toNanos() - lease.toNanos() / DRIFT_DIVISOR;
+        }
+    }
 
     /** @param onEnd is called when the lock is no longer renewed */
     Lease(Grant grant, StoreCalls calls, TimeSource time, Consumer<Lease> onEnd) {
@@ -61,11 +71,7 @@ final class Lease implements HeldLock {
         this.time = time;
         this.onEnd = onEnd;
         this.leaseNanos = grant.lease().toNanos();
-        this.deadline = deadlineAfter(grant.sentAt());
-    }
-
-    private long deadlineAfter(long sentAt) {
-        return sentAt + leaseNanos - leaseNanos / DRIFT_DIVISOR;
+        this.deadline = grant.deadline();
     }
 
     void start() {
@@ -105,7 +111,7 @@ final class Lease implements HeldLock {
     /** A confirmation after the deadline is too late: the holder may have been told that the lock is lost. */
     private synchronized void extend(long sentAt) {
         if (isHeld()) {
-            deadline = deadlineAfter(sentAt);
+            deadline = grant.renewedAt(sentAt).deadline();
             problem = "";
         }
     }

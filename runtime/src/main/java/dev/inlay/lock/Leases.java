@@ -36,6 +36,7 @@ final class Leases {
                     .flatMap(Mono::justOrEmpty)
                     .filter(grant -> acquisition.keep())
                     .map(this::start)
+                    .switchIfEmpty(Mono.fromRunnable(acquisition::abandon))
                     .doOnError(error -> acquisition.abandon())
                     .doOnCancel(acquisition::abandon);
         });
@@ -97,7 +98,21 @@ final class Leases {
                 return Mono.just(Optional.empty());
             }
             earlier.subscribe();
-            return outcome;
+            return outcome.flatMap(Mono::justOrEmpty)
+                    .flatMap(grant -> isCurrent(grant) ? Mono.just(grant) : confirm(locks, key, grant))
+                    .singleOptional();
+        }
+
+        /** A grant that has taken longer than its lease may have expired, and the lock may have another holder. Empty in that case. */
+        private Mono<Grant> confirm(LockStore locks, String key, Grant late) {
+            Grant renewed = late.renewedAt(time.nanoTime());
+            return locks.renew(key, late.owner(), lease)
+                    .filter(isRenewed -> isRenewed && isCurrent(renewed))
+                    .map(isRenewed -> renewed);
+        }
+
+        private boolean isCurrent(Grant grant) {
+            return grant.deadline() - time.nanoTime() > 0;
         }
 
         boolean keep() {

@@ -154,6 +154,33 @@ class LockClientTests {
     }
 
     @Test
+    void aGrantThatArrivesAfterItsLeaseIsNoLock() {
+        network.next = call -> call.delayElement(Duration.ofSeconds(31), clientTime);
+        CompletableFuture<HeldLock> late = locks.tryLock("report").toFuture();
+        network.next = call -> call;
+        storeTime.advanceTimeBy(Duration.ofSeconds(31));
+        HeldLock other = result(locks.tryLock("report"));
+
+        clientTime.advanceTimeBy(Duration.ofSeconds(31));
+
+        assertThat(late).succeedsWithin(Calls.TIMEOUT).isNull();
+        assertThat(other.isHeld()).isTrue();
+        assertThat(isFree()).isFalse();
+    }
+
+    @Test
+    void aRequestThatWaitsLongerThanALeaseForItsStoreGetsTheLock() {
+        network.next = call -> call.delaySubscription(Duration.ofSeconds(31), clientTime);
+        CompletableFuture<HeldLock> late = locks.tryLock("report").toFuture();
+        network.next = call -> call;
+
+        pass(100);
+
+        assertThat(late).succeedsWithin(Calls.TIMEOUT).matches(HeldLock::isHeld);
+        assertThat(isFree()).isFalse();
+    }
+
+    @Test
     void aPausedHolderLosesItsLockToOneWithAGreaterToken() {
         HeldLock paused = result(locks.tryLock("report"));
         CompletableFuture<Void> lost = paused.whenLost().toFuture();

@@ -77,13 +77,18 @@ final class StartManifests {
         }
     }
 
-    /** Warns if a default component is used although another component has a similar name, which may be a typo. */
+    /** Warns if a default component is used although another one of its building block has a similar name, which may be a typo. */
     private void logDefaults(List<ComponentManifest> defaults) {
+        List<ComponentManifest> configured = new ArrayList<>(builder.components);
+        usable.usable()
+                .resources(ResourceKind.COMPONENT)
+                .forEach(resource -> configured.add(ComponentManifest.readLeniently(resource)));
         for (ComponentManifest component : defaults) {
-            List<String> others = usable.usable().resources(ResourceKind.COMPONENT).stream()
-                    .map(Resource::name)
-                    .collect(Collectors.toCollection(ArrayList::new));
-            builder.components.forEach(other -> others.add(other.name()));
+            String block = component.type().substring(0, component.type().indexOf('.') + 1);
+            List<String> others = configured.stream()
+                    .filter(other -> other.type().regionMatches(true, 0, block, 0, block.length()))
+                    .map(ComponentManifest::name)
+                    .toList();
             String similar = SimilarNames.find(component.name(), others);
             if (similar == null) {
                 LOG.info("The default component {} is used ({})", component.displayName(), component.source());

@@ -52,6 +52,23 @@ class DefaultLockStoreTests {
     }
 
     @Test
+    void aStateStoreWithASimilarNameIsNoTypo(CapturedOutput output) {
+        application()
+                .withPropertyValues("inlay.components.bookstore.type=state.in-memory")
+                .run(context -> assertThat(output)
+                        .contains("The default component lockstore")
+                        .doesNotContain("has another name"));
+    }
+
+    @Test
+    void yieldsItsNameToAComponentOfAnyType() {
+        application()
+                .withPropertyValues("inlay.components.lockstore.type=state.in-memory")
+                .run(context -> assertThatThrownBy(() -> locks(context).tryLock("report"))
+                        .hasMessage("lock store is not configured"));
+    }
+
+    @Test
     void isNoFileInKubernetes() {
         application()
                 .withPropertyValues("spring.main.cloud-platform=kubernetes", "inlay.state.embedded=true")

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.state.WriteHints;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.InvalidEtagException;
 import dev.inlay.state.StoreDelete;
@@ -118,6 +119,11 @@ record PlannedWrite(StoreOperation operation, Verb verb, String expected, byte[]
         String mark = mark();
         if (!expected.isEmpty() || !mark.isEmpty() || !ttl.isEmpty()) {
             arguments.add(expected).add(mark).add(ttl);
+            if (operation instanceof StoreSet set
+                    && set.etag() != null
+                    && "true".equals(set.metadata().get(WriteHints.MUST_EXIST))) {
+                arguments.add("1");
+            }
         }
     }
 

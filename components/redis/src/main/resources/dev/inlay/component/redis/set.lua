@@ -1,13 +1,13 @@
 -- Writes one key; the most frequent change of all, so it takes the shortest way. transact.lua says what the values mean.
 --
--- KEYS[1] is the key. ARGV: value, start, and if there is more to say: expected, mark, ttl.
+-- KEYS[1] is the key. ARGV: value, start, and if there is more to say: expected, mark, ttl, and 1 if the key must exist.
 -- Returns 0, or 1 if the expectation is not met.
 
 local key, value, start, expected, mark, ttl = KEYS[1], ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5]
 
 if expected and expected ~= '' then
   local version = redis.pcall('HGET', key, 'version')
-  if type(version) == 'string' and version ~= expected then
+  if version ~= expected and (type(version) == 'string' or ARGV[6]) then
     return 1
   end
 end

@@ -2,6 +2,7 @@ package dev.inlay.spring.data;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.state.WriteHints;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.StateEntry;
 import dev.inlay.state.StateOptions;
@@ -138,7 +139,7 @@ final class Entities<T> {
         }
     }
 
-    /** Reads also if the version is the ETag, because Redis accepts any ETag for a key that has been deleted. */
+    /** Reads also if the version is the ETag, because a store may accept any ETag for a key that has been deleted. */
     private StateOptions ifUnchanged(String key, Object version) {
         StateEntry<T> entry = store.get(key, type.javaType());
         T current = entry == null ? null : entity(entry);
@@ -146,7 +147,7 @@ final class Entities<T> {
         if (current == null || etag == null || !version.equals(type.version(current))) {
             throw conflict(key, null);
         }
-        return StateOptions.ifMatch(etag);
+        return StateOptions.ifMatch(etag).withMetadata(Map.of(WriteHints.MUST_EXIST, "true"));
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.fasterxml.jackson.annotation.JsonGetter;
 import dev.inlay.state.BlockingStateClient;
 import dev.inlay.state.StateClient;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.annotation.Id;
+import org.springframework.data.annotation.Transient;
 import org.springframework.data.annotation.Version;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Sort;
@@ -87,6 +89,39 @@ abstract class RepositoryRules {
         assertThat(tickets().findById("42")).contains(saved);
         assertThat(tickets().save(tickets().save(saved.withVote()).withVote()).votes())
                 .isEqualTo(2);
+    }
+
+    @KeySpace("note")
+    static final class Note {
+
+        @Id
+        public String id = "1";
+
+        @Version
+        public long version;
+
+        /** Runs when a save has checked the version, and has not written yet. */
+        @Transient
+        private Runnable whenEncoded = () -> {};
+
+        @JsonGetter("id")
+        String encodedId() {
+            whenEncoded.run();
+            return id;
+        }
+    }
+
+    interface Notes extends StateRepository<Note, String> {}
+
+    @Test
+    void aSaveThatOverlapsWithADeleteDoesNotCreateTheEntityAgain() {
+        Notes notes = application().getBean(Notes.class);
+        Note note = notes.save(new Note());
+        note.whenEncoded = () -> notes.deleteById("1");
+
+        assertThatExceptionOfType(OptimisticLockingFailureException.class).isThrownBy(() -> notes.save(note));
+
+        assertThat(notes.existsById("1")).isFalse();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.component.internal.Outages;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
-import dev.inlay.internal.failure.Outages;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.inlay.state;
 
+import dev.inlay.component.internal.Outages;
 import dev.inlay.error.ComponentError;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.failure.Outages;
 import dev.inlay.internal.memory.MemoryLimitException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

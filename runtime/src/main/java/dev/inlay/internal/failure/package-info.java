@@ -1,4 +1,4 @@
-/** Tells outages of backing services from other failures. No API. */
+/** Failures of brokers that say whether they are retryable. No API. */
 @NullMarked
 package dev.inlay.internal.failure;
 

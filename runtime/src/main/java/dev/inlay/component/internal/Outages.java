@@ -1,7 +1,8 @@
-package dev.inlay.internal.failure;
+package dev.inlay.component.internal;
 
 import dev.inlay.component.ComponentInitException;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.failure.BrokerException;
 import java.io.IOException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientException;

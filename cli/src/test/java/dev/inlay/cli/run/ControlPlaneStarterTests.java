@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -37,8 +38,10 @@ class ControlPlaneStarterTests {
     private final PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
 
     private ControlPlaneStarter starter(String script) throws IOException {
-        Path program = Files.writeString(home.resolve("control-plane"), "#!/bin/sh\n" + script);
-        assertThat(program.toFile().setExecutable(true)).isTrue();
+        // A file cannot be written while an earlier starter is executing it.
+        Path next = Files.writeString(home.resolve("next"), "#!/bin/sh\n" + script);
+        assertThat(next.toFile().setExecutable(true)).isTrue();
+        Path program = Files.move(next, home.resolve("control-plane"), StandardCopyOption.ATOMIC_MOVE);
         Terminal terminal = new Terminal(stream, stream, false, Clock.systemUTC());
         return new ControlPlaneStarter(program, folder(), new LocalPorts(), terminal);
     }

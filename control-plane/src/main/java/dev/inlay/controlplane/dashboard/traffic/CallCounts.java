@@ -15,6 +15,10 @@ final class CallCounts {
     private static final String CALLS = "dapr_runtime_service_invocation_";
     private static final String COMPONENTS = "dapr_component_";
     private static final String POLICIES = "dapr_resiliency_";
+
+    /** The steps of an event in an outbox have the name of its broker, which is called only by the publication. */
+    private static final String OUTBOX = "dapr_component_outbox_";
+
     private static final String PUBLISHED = "dapr_component_pubsub_egress_";
     private static final String DELIVERED = "dapr_component_pubsub_ingress_";
     private static final Set<String> EVENTS = Set.of("count", "bulk_event_count");
@@ -82,7 +86,7 @@ final class CallCounts {
             addCall(sample, sample.name().substring(CALLS.length()));
         } else if (sample.name().startsWith(POLICIES)) {
             addPolicy(sample, sample.name().substring(POLICIES.length()));
-        } else if (!sample.label("component").isEmpty()) {
+        } else if (!sample.label("component").isEmpty() && !sample.name().startsWith(OUTBOX)) {
             addOperation(sample);
             addEvents(sample);
         }

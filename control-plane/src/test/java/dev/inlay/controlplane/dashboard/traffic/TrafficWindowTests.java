@@ -117,6 +117,19 @@ class TrafficWindowTests {
     }
 
     @Test
+    void anEventFromAnOutboxIsOneCall() {
+        String metrics = """
+                dapr_component_outbox_prepare_count{app_id="orders",component="pubsub",success="true",topic="placed"} %d
+                dapr_component_outbox_relay_count{app_id="orders",component="pubsub",success="true",topic="placed"} %1$d
+                dapr_component_pubsub_egress_count{app_id="orders",component="pubsub",success="true",topic="placed"} %1$d
+                """;
+        at(0, metrics.formatted(0));
+        at(10, metrics.formatted(7));
+
+        assertThat(edges()).singleElement().extracting(Edge::calls).isEqualTo(7L);
+    }
+
+    @Test
     void eventsThatArePublishedTogetherCountEach() {
         String metrics = """
                 dapr_component_pubsub_egress_bulk_count{app_id="orders",component="pubsub",success="true",topic="placed"} %d

@@ -16,6 +16,7 @@ public final class AllowedBlockingCalls implements BlockHoundIntegration {
     /** What Lettuce does with a lock, for its connections and the nodes of a cluster. After an error there, it would wait forever. */
     private static final Map<String, List<String>> LETTUCE_LOCKS = Map.of(
             "protocol.SharedLock", List.of("incrementWriters", "doExclusive"),
+            "cluster.ClusterDistributionChannelWriter", List.of("doWrite"),
             "cluster.topology.Connections", List.of("addConnection", "doRequest", "isEmpty"),
             "cluster.models.partitions.Partitions", List.of("addPartition", "reload", "updateCache"),
             "cluster.PooledClusterConnectionProvider",

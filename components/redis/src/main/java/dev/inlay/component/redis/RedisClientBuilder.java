@@ -60,7 +60,8 @@ final class RedisClientBuilder {
             NettyCustomizer present, RedisConnectionSettings settings, TimeSource time) {
         Duration reply = settings.timing().command();
         Duration limit = reply.isZero() ? KEEPALIVE_TIMEOUT : reply.plus(AFTER_TIMEOUT);
-        return new ReplyTimeout(new FailPendingOnDisconnect(new BatchedFlushes(present)), time, limit);
+        return new ReplyTimeout(
+                new FailPendingOnDisconnect(new BatchedFlushes(new CloseOnReadFailure(present))), time, limit);
     }
 
     private static Supplier<Delay> reconnectDelay(RedisConnectionSettings settings) {

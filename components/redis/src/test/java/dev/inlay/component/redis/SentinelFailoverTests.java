@@ -1,7 +1,6 @@
 package dev.inlay.component.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.redis.SteadyTraffic.Position;
@@ -19,12 +18,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
 import redis.embedded.RedisSentinel;
 import redis.embedded.core.RedisSentinelBuilder;
 
@@ -106,25 +108,37 @@ class SentinelFailoverTests {
     }
 
     @Test
-    void during_a_promotion_nothing_is_confirmed_and_health_is_down_but_not_for_ever() {
+    void during_a_promotion_nothing_is_confirmed_and_health_is_down_but_not_for_ever() throws Exception {
         startTraffic();
         refuseNewRole(replica);
 
+        // They begin before the failover, since the rejections last only for some seconds.
+        Future<Throwable> save = firstFailure(() -> traffic.store.set(write("app||a")));
+        Future<Throwable> storeHealth = firstFailure(traffic.store::ping);
+        Future<Throwable> brokerHealth = firstFailure(traffic.client.broker()::ping);
+
         failOver();
 
-        await("the rejection").atMost(Calls.TIMEOUT).untilAsserted(() -> {
-            assertThat(catchThrowable(() -> Calls.await(traffic.store.set(write("app||a")))))
-                    .isInstanceOfSatisfying(
-                            StateStoreUnavailableException.class,
-                            error -> assertThat(error.isRetryable()).isTrue())
-                    .hasMessageContaining("a failover is in progress");
-            assertThat(catchThrowable(() -> Calls.await(traffic.store.ping()))).isNotNull();
-            assertThat(catchThrowable(() -> Calls.await(traffic.client.broker().ping())))
-                    .hasMessageContaining("a failover is in progress");
-        });
+        assertThat(List.of(save, storeHealth, brokerHealth))
+                .allSatisfy(failure -> assertThat(failure).succeedsWithin(Calls.TIMEOUT));
+        assertThat(save.get())
+                .isInstanceOfSatisfying(StateStoreUnavailableException.class, error -> assertThat(error.isRetryable())
+                        .isTrue());
         traffic.awaitService();
         assertThat(leader.master(MASTER)).containsEntry("failover-state", "wait_promotion");
         traffic.assertKept(new Position(0, 0), traffic.position());
+    }
+
+    /** Repeats a call until it fails because of the promotion. */
+    private static Future<Throwable> firstFailure(Supplier<Mono<?>> call) {
+        return Mono.delay(Duration.ofMillis(20))
+                .then(Mono.defer(() -> call.get().then(Mono.<Throwable>empty())))
+                .onErrorResume(Mono::just)
+                .repeat()
+                .filter(error -> String.valueOf(error.getMessage()).contains("a failover is in progress"))
+                .next()
+                .timeout(Calls.TIMEOUT)
+                .toFuture();
     }
 
     private void failOver() {

@@ -2,6 +2,7 @@ package dev.inlay.spring.topic;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.event.TypedData;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.spring.method.BeanMethod;
@@ -93,7 +94,8 @@ record EventValidation(BeanFactory beans) {
                     : call.onErrorResume(error -> check.then(Mono.error(error)));
         }
 
-        private String reason(@Nullable Object data) {
+        private String reason(@Nullable Object received) {
+            Object data = received instanceof TypedData typed ? typed.bytes() : received;
             ResolvableType type = parameter.type();
             boolean isWrapped = parameter.isCloudEvent() || Publisher.class.isAssignableFrom(type.toClass());
             ResolvableType target = isWrapped ? type.getGeneric() : type;

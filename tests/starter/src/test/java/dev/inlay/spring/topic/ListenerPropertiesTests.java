@@ -187,7 +187,7 @@ class ListenerPropertiesTests {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             inlay.pubsub.listeners.paymnets.concurrency=2      | only these listeners: [bulk-visits, orders.placed, payments, reports]
             inlay.pubsub.listeners.orders.placed.concurrency=2 | needs brackets: inlay.pubsub.listeners[orders.placed].concurrency
             inlay.pubsub.listeners.a.b.c.retry.max-attempts=2  | needs brackets: inlay.pubsub.listeners[a.b.c].retry.max-attempts

@@ -130,8 +130,9 @@ class AnnotationTests {
 
         assertThat(ImportCandidates.load(AutoConfiguration.class, classes).getCandidates())
                 .filteredOn(name -> name.startsWith("dev.inlay."))
-                .filteredOn(name -> !name.matches(
-                        ".*Inlay(Api|Health|Kubernetes|Management|Serving|Shutdown|WebServer)AutoConfiguration"))
+                .filteredOn(
+                        name -> !name.matches(
+                                ".*Inlay(Api|Endpoint|Health|Kubernetes|Management|Serving|Shutdown|WebServer)AutoConfiguration"))
                 .isNotEmpty()
                 .isSubsetOf(
                         ImportCandidates.load(AutoConfigureInlay.class, classes).getCandidates());

@@ -36,6 +36,10 @@ public final class BatchedDatabase {
     private final TimeSource time;
     private final Scheduler thread;
     private final Batcher<Part<?>> batcher;
+
+    /** Cached, because a second call could find the thread alive and have its task rejected a moment later. */
+    private final Mono<Void> closed = Mono.defer(this::closeOnce).cache();
+
     private @Nullable Connection connection;
     private volatile long lastEnd;
 
@@ -173,14 +177,16 @@ public final class BatchedDatabase {
 
     /** Work that waits is completed. */
     public Mono<Void> close() {
-        return Mono.defer(() -> thread.isDisposed()
-                ? Mono.empty()
-                : batcher.close()
-                        .then(Mono.<Void>fromRunnable(() -> {
-                                    SqliteDatabase.closeQuietly(connection);
-                                    connection = null;
-                                })
-                                .subscribeOn(thread))
-                        .doFinally(signal -> thread.dispose()));
+        return closed;
+    }
+
+    private Mono<Void> closeOnce() {
+        return batcher.close()
+                .then(Mono.<Void>fromRunnable(() -> {
+                            SqliteDatabase.closeQuietly(connection);
+                            connection = null;
+                        })
+                        .subscribeOn(thread))
+                .doFinally(signal -> thread.dispose());
     }
 }

@@ -52,6 +52,10 @@ final class SqliteNameResolver implements NameResolver {
     private final Registration registration;
     private final Disposable.Swap refresh = Disposables.swap();
     private final Scheduler scheduler;
+
+    /** Cached, because a second call could find the scheduler alive and have its task rejected a moment later. */
+    private final Mono<Void> closed = Mono.defer(this::closeOnce).cache();
+
     private @Nullable Connection connection;
 
     /** Work with the resolver's connection. */
@@ -193,12 +197,14 @@ final class SqliteNameResolver implements NameResolver {
 
     @Override
     public Mono<Void> close() {
-        return Mono.defer(() -> scheduler.isDisposed()
-                ? Mono.empty()
-                : Mono.<Void>fromRunnable(this::withdrawAndClose)
-                        .subscribeOn(scheduler)
-                        // Pending look-ups are completed.
-                        .doFinally(signal -> scheduler.dispose()));
+        return closed;
+    }
+
+    private Mono<Void> closeOnce() {
+        return Mono.<Void>fromRunnable(this::withdrawAndClose)
+                .subscribeOn(scheduler)
+                // Pending look-ups are completed.
+                .doFinally(signal -> scheduler.dispose());
     }
 
     private void withdrawAndClose() {

@@ -25,6 +25,8 @@ final class AppReceiver implements EventReceiver {
     /** A response has a status, or one for each event of a batch. */
     private static final int MAX_RESPONSE = 4 << 20;
 
+    private static final String BINARY_MODE = "ce-specversion";
+
     private static final TypeRef<Map<String, Object>> DOCUMENT = new TypeRef<>() {};
 
     private final BlockContext context;
@@ -57,13 +59,17 @@ final class AppReceiver implements EventReceiver {
         return post(
                 application,
                 event.path(),
-                // With this header, libraries would take the body for the data of the event, not for all of it.
-                application.encode(event.headers(trace).toBuilder()
-                        .remove("ce-specversion")
-                        .build()),
+                application.encode(ofStructuredMode(event.headers(trace))),
                 event.toJson(),
                 AppReceiver::readStatus,
                 DeliveryStatus.NOT_FOUND);
+    }
+
+    /** With this header, libraries would take the body for the data of the event, not for all of it. */
+    private static MessageHeaders ofStructuredMode(MessageHeaders headers) {
+        return headers.contains(BINARY_MODE)
+                ? headers.toBuilder().remove(BINARY_MODE).build()
+                : headers;
     }
 
     /** @return the status of each event by its id; those that are missing are to be delivered again */

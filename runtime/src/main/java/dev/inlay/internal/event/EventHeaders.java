@@ -33,11 +33,14 @@ public final class EventHeaders {
 
     /** Whether a header of this name claims to be from the runtime, so that no subscriber gets it. */
     public static boolean isOfRuntime(String name) {
-        return normalized(name).startsWith("dapr-");
+        return !isOfBroker(name) && normalized(name).startsWith("dapr-");
     }
 
     /** Whether a subscriber that is called through a server gets no header of this name. */
     public static boolean isReserved(String name) {
+        if (isOfBroker(name)) {
+            return false;
+        }
         String lower = normalized(name);
         for (String prefix : RESERVED_PREFIXES) {
             if (lower.startsWith(prefix)) {
@@ -45,6 +48,11 @@ public final class EventHeaders {
             }
         }
         return RESERVED_NAMES.contains(lower) || HOP_BY_HOP.contains(lower);
+    }
+
+    /** Kafka adds four such names to every event, and no reserved name begins so. */
+    private static boolean isOfBroker(String name) {
+        return name.startsWith("__");
     }
 
     /** CGI and WSGI servers do not tell the two characters apart. */

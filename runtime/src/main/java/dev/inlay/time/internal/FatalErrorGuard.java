@@ -86,7 +86,12 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
 
     /** Sends a signal to the subscriber of a sink, under the guard of that subscriber. */
     static void signal(MonoSink<?> sink, Runnable signal) {
-        FatalErrorGuard<?> guard = of(sink.contextView());
+        signal(sink.contextView(), signal);
+    }
+
+    /** The same for a caller that has the context of the sink, which takes a call through each operator downstream. */
+    static void signal(ContextView context, Runnable signal) {
+        FatalErrorGuard<?> guard = of(context);
         if (guard == null) {
             signal.run();
         } else {

@@ -70,6 +70,7 @@ public final class Handoff {
     private static final class Relay<T> implements CoreSubscriber<T> {
 
         private final MonoSink<T> sink;
+        private final Context context;
         private final @Nullable Scheduler detached;
         private final boolean staysOnEventLoop;
 
@@ -81,6 +82,7 @@ public final class Handoff {
 
         Relay(MonoSink<T> sink, @Nullable Scheduler detached, boolean staysOnEventLoop) {
             this.sink = sink;
+            this.context = Context.of(sink.contextView());
             this.detached = detached;
             this.staysOnEventLoop = staysOnEventLoop;
         }
@@ -96,7 +98,7 @@ public final class Handoff {
 
         @Override
         public Context currentContext() {
-            return Context.of(sink.contextView());
+            return context;
         }
 
         @Override
@@ -134,9 +136,9 @@ public final class Handoff {
         private void emit(Runnable signal) {
             Thread current = Thread.currentThread();
             if (detached == null || current == subscribing || (staysOnEventLoop && isEventLoop(current))) {
-                FatalErrorGuard.signal(sink, signal);
+                FatalErrorGuard.signal(context, signal);
             } else {
-                execute(detached, () -> FatalErrorGuard.signal(sink, signal));
+                execute(detached, () -> FatalErrorGuard.signal(context, signal));
             }
         }
 

@@ -73,7 +73,8 @@ final class PartitionWork {
         this.engine = new DeliveryEngine<>(
                 rules.delivery(), new Source(), fetched -> handler.apply(fetched.record), time, work -> {
                     if (Thread.currentThread().equals(fetcher)) {
-                        time.scheduler().schedule(work);
+                        // The threads that confirm publications, so that fewer have to be woken.
+                        time.detachedScheduler().schedule(work);
                     } else {
                         work.run();
                     }

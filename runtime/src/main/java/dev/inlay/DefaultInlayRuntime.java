@@ -8,6 +8,10 @@ import dev.inlay.app.AppHealth;
 import dev.inlay.block.ActorServices;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstances;
+import dev.inlay.cluster.internal.Cluster;
+import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.internal.ClusterStatus;
+import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
@@ -19,7 +23,6 @@ import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.component.UsableManifests;
 import dev.inlay.component.reload.HotReload;
 import dev.inlay.health.Readiness;
-import dev.inlay.job.JobSchedulers;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.middleware.Pipelines;
@@ -35,11 +38,11 @@ import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.RemoteActors;
 import dev.inlay.peer.RemoteApps;
 import dev.inlay.peer.ServiceConnector;
+import dev.inlay.placement.Placement;
 import dev.inlay.placement.Placements;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.resiliency.ReplaceablePolicies;
 import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.state.ActorStore;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
@@ -47,8 +50,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +77,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final RuntimeOptions options;
     private final ComponentRegistry registry;
     private final @Nullable ComponentHandle<NameResolver> nameResolver;
+    private final @Nullable Cluster cluster;
     private final LoopResources loops;
     private final boolean ownsLoops;
     private final PeerTransport transport;
@@ -120,7 +126,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.nameResolver = plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
         this.telemetry = builder.effectiveTelemetry();
         this.time = builder.time;
-        this.credentials = builder.credentials;
+        this.cluster = builder.cluster == null ? null : cluster(builder.cluster);
+        this.credentials = cluster == null ? builder.credentials : cluster.credentials();
         this.readiness = builder.readiness;
         this.runtimeReady = readiness.part("runtime");
         this.access = plan.access();
@@ -128,27 +135,18 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 ? configuredAddress(builder)
                 : builder.environment.apply(name));
         this.transport = new PeerTransport(
-                loops,
-                builder.credentials,
-                options.maxBodySize(),
-                builder.codec,
-                telemetry.clientCallListener(),
-                builder.time);
+                loops, credentials, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
+        if (cluster != null) {
+            cluster.onGone(transport::abort);
+        }
+        NameResolver resolver = cluster != null && nameResolver == null
+                ? cluster.nameResolver()
+                : new DeferredNameResolver(nameResolver);
         NameResolution resolution = new NameResolution(
-                new DeferredNameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current()
-                        .nextInt(count));
+                resolver, builder.time, count -> ThreadLocalRandom.current().nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
-        ActorStore jobStore = new ActorStore(registry, builder.defaultActorStore);
-        JobScheduler own = JobSchedulers.create(
-                builder.scheduler,
-                options.app(),
-                jobStore,
-                new ServiceConnector(loops, builder.credentials),
-                readiness,
-                builder.time);
-        this.scheduler =
-                JobSchedulers.moving(own, builder.scheduler, builder.schedulerFile, options.app(), jobStore, time);
+        this.scheduler = RuntimeScheduler.create(builder, registry, new ServiceConnector(loops, credentials));
         this.blocks = BlockInstances.create(
                 plan.blocks(),
                 new BlockContext(
@@ -173,14 +171,26 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.proxy = new GrpcProxy(options.app(), () -> channel, transport, resolution, policies, builder.time);
     }
 
-    private ActorServices actorServices(InlayRuntimes.Builder builder) {
-        return new ActorServices(
-                Placements.create(
+    private Cluster cluster(ClusterSettings settings) {
+        ComponentHandle<ClusterStore> store = Objects.requireNonNull(
+                registry.find(ClusterStore.class, settings.store().name()));
+        return new Cluster(settings, options.app(), store, time);
+    }
+
+    private @Nullable Placement placement(InlayRuntimes.Builder builder) {
+        return cluster != null
+                ? cluster.placement()
+                : Placements.create(
                         builder.placement,
                         options.app(),
                         new ServiceConnector(loops, credentials),
                         builder.placementTimeout,
-                        time),
+                        time);
+    }
+
+    private ActorServices actorServices(InlayRuntimes.Builder builder) {
+        return new ActorServices(
+                placement(builder),
                 builder.placementTimeout,
                 builder.defaultActorStore,
                 new RemoteActors(options.app(), transport, builder.codec, options.maxBodySize()),
@@ -262,6 +272,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
         return Mono.fromRunnable(() -> reservedPort.reserve(listenAddress()))
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(Mono.fromRunnable(scheduler::start), registry.start(), transport.prepare()))
+                .then(inCluster(Cluster::join))
                 .doOnSuccess(done -> {
                     started = true;
                     if (hotReload != null) {
@@ -270,6 +281,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
                     readiness.setOutboundReady(true);
                     readinessChanged();
                 });
+    }
+
+    private Mono<Void> inCluster(Function<Cluster, Mono<Void>> step) {
+        return cluster == null ? Mono.empty() : step.apply(cluster);
     }
 
     @Override
@@ -299,7 +314,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 readinessChanged();
                 LOG.info("Internal gRPC server is running on {}", address);
                 blocks.portOpened();
-                return register(address);
+                return inCluster(members -> members.nameResolver().register(options.app(), address))
+                        .then(register(address));
             });
         });
     }
@@ -340,7 +356,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public Mono<Void> stopServing() {
-        return drain().then(inboundEnd).doFinally(signal -> channel = null);
+        return drain().then(inboundEnd);
     }
 
     /** Calls from other applications end at the same time as deliveries to this one, so both have the full period. */
@@ -348,8 +364,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
         Serving open = serving.getAndSet(null);
         if (open != null) {
             readinessChanged();
-            portClosed =
-                    unregister().then(open.server().stop(options.gracePeriod())).cache();
+            portClosed = Mono.when(unregister(), inCluster(members -> members.nameResolver()
+                            .unregister()))
+                    .then(open.server().stop(options.gracePeriod()))
+                    .cache();
         }
         return portClosed;
     }
@@ -378,7 +396,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
         return stopServing()
                 .doFirst(this::stopReloading)
                 .doFirst(reservedPort::release)
+                // Not earlier: a kept-alive connection to an ingress address may send a last request until the API has
+                // stopped.
+                .doOnTerminate(() -> channel = null)
                 .then(scheduler.close())
+                .then(inCluster(Cluster::leave))
                 .then(registry.close())
                 .then(Mono.defer(blocks::close))
                 .then(Mono.<Void>fromRunnable(transport::close).subscribeOn(Schedulers.boundedElastic()))
@@ -435,6 +457,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
     @Override
     public boolean isReady() {
         return started && (serving.get() != null || !isServeRequested);
+    }
+
+    @Override
+    public @Nullable ClusterStatus clusterStatus() {
+        return cluster == null ? null : cluster.status();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.inlay.api.ApiBackend;
 import dev.inlay.api.Shutdown;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
+import dev.inlay.cluster.internal.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.invoke.InvokeClient;
@@ -124,6 +125,21 @@ public interface InlayRuntime {
 
     /** Whether {@link #start} has completed and, if {@link #serve} was called, the internal port is open. */
     boolean isReady();
+
+    /** What this instance knows about its cluster; null if it is not to form one. */
+    @InternalApi
+    default @Nullable ClusterStatus clusterStatus() {
+        return null;
+    }
+
+    /**
+     * Says that another instance of this application uses the same store for actors and jobs without a cluster or a control plane, with the
+     * cure; null if none does.
+     */
+    @InternalApi
+    default @Nullable String secondInstanceWarning() {
+        return null;
+    }
 
     /** The address for other instances; null if the internal port is closed. */
     @Nullable PeerAddress internalAddress();

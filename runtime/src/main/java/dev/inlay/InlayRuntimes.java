@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppOptions;
 import dev.inlay.app.InitEndpoint;
 import dev.inlay.block.BuildingBlock;
+import dev.inlay.cluster.internal.ClusterSettings;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
@@ -87,6 +88,8 @@ public final class InlayRuntimes {
         ServiceAddresses scheduler = ServiceAddresses.LOCAL;
 
         @Nullable String schedulerFile;
+
+        @Nullable ClusterSettings cluster;
 
         Duration placementTimeout = Duration.ofSeconds(30);
 
@@ -267,6 +270,13 @@ public final class InlayRuntimes {
         @InternalApi
         public Builder placement(ServiceAddresses service) {
             placement = service;
+            return this;
+        }
+
+        /** Forms a cluster through a database, which takes the place of {@link #credentials}, {@link #placement} and {@link #scheduler}. */
+        @InternalApi
+        public Builder cluster(ClusterSettings settings) {
+            cluster = settings;
             return this;
         }
 

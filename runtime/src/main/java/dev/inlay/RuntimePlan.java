@@ -102,6 +102,9 @@ record RuntimePlan(
             InlayRuntimes.Builder builder, List<Resource> resources, @Nullable ComponentManifest nameResolver) {
         List<ComponentManifest> all = new ArrayList<>(ComponentManifest.allOf(resources));
         all.addAll(builder.components);
+        if (builder.cluster != null) {
+            all.add(builder.cluster.store());
+        }
         Set<String> names = new HashSet<>();
         all.forEach(component -> names.add(component.name()));
         List<ComponentManifest> defaults = builder.defaults.stream()

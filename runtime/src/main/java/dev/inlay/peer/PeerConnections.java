@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A cache of connections, one for each pair of address and application. They are opened on first use and closed when
@@ -80,12 +81,19 @@ final class PeerConnections {
     }
 
     void closeAll() {
-        connections.keySet().forEach(key -> {
-            Connection connection = connections.remove(key);
-            if (connection != null) {
-                connection.channel.shutdownNow();
-            }
-        });
+        close(address -> true);
+    }
+
+    /** Closes the connections to some addresses; their current calls fail. */
+    void close(Predicate<PeerAddress> isClosed) {
+        connections.keySet().stream()
+                .filter(key -> isClosed.test(key.address()))
+                .forEach(key -> {
+                    Connection connection = connections.remove(key);
+                    if (connection != null) {
+                        connection.channel.shutdownNow();
+                    }
+                });
     }
 
     /** gRPC closes idle sockets itself; this removes the channels of addresses that are no longer used. */

@@ -99,6 +99,11 @@ public final class PeerTransport {
         connections.drop(address, callee);
     }
 
+    /** Closes the connections to an instance that is gone. Their calls fail now, not when a keep-alive finds it silent. */
+    public void abort(PeerAddress address) {
+        connections.close(address::equals);
+    }
+
     /** Closes all connections; their current calls fail. */
     public void close() {
         connections.closeAll();

@@ -65,6 +65,12 @@ final class HostTables {
         return hosts == null ? null : hosts.hosts().get(hosts.ring().owner(id));
     }
 
+    /** Whether an actor belongs to this instance. */
+    boolean isLocal(String type, String id) {
+        ActorLocation location = find(type, id);
+        return location != null && location.isLocal();
+    }
+
     /** The types that this instance hosts. */
     Set<String> localTypes() {
         Set<String> local = new HashSet<>();

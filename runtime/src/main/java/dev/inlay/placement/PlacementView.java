@@ -40,7 +40,6 @@ record PlacementView(HostTables tables, BiPredicate<String, String> isHeld, bool
 
     /** Whether an actor belongs to this instance, even if it is still moving. */
     boolean belongsHere(String type, String id) {
-        ActorLocation location = isCurrent ? tables.find(type, id) : null;
-        return location != null && location.isLocal();
+        return isCurrent && tables.isLocal(type, id);
     }
 }

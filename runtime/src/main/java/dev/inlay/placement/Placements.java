@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
+import dev.inlay.placement.internal.MemberPlacement;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -35,5 +36,14 @@ public final class Placements {
                 new PlacementClient(
                         app, service.addresses(), new GrpcPlacementTransport(connector), roundTimeout, time);
         };
+    }
+
+    /**
+     * Creates the placement of a member of a cluster.
+     *
+     * @param pointsPerHost the places of each host on the ring, the same in all members; 0 for the default
+     */
+    public static MemberPlacement ofMembers(MemberPlacement.Member member, int pointsPerHost) {
+        return new ListPlacement(member, pointsPerHost);
     }
 }

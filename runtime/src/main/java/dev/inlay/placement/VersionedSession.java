@@ -173,7 +173,7 @@ final class VersionedSession implements PlacementSession {
         member.directory()
                 .replace(new PlacementView(
                         current,
-                        (type, id) -> isLocal(current.find(type, id)) && rules.hold(type, id, others),
+                        (type, id) -> current.isLocal(type, id) && rules.hold(type, id, others),
                         rules.rules().isEmpty(),
                         true));
         if (isEnded) {
@@ -209,10 +209,6 @@ final class VersionedSession implements PlacementSession {
             }
         }
         checkDrainingLater(version);
-    }
-
-    private static boolean isLocal(@Nullable ActorLocation location) {
-        return location != null && location.isLocal();
     }
 
     /** Also if a later version has arrived in the meantime: the service waits for each of them only so long. */

@@ -1,0 +1,71 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.message.RandomIds;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.PeerCredentials;
+import dev.inlay.placement.Placement;
+import dev.inlay.time.TimeSource;
+import java.util.function.Consumer;
+import reactor.core.publisher.Mono;
+
+/** What a runtime gets from a cluster instead of from the control plane: identity, placement and name resolution. Thread-safe. */
+public final class Cluster {
+
+    private final ComponentHandle<ClusterStore> store;
+    private final ClusterIdentity identity;
+    private final ClusterMember member;
+    private final Mono<Void> joined = Mono.defer(this::joinOnce).cache();
+    private final Mono<Void> left = Mono.defer(this::leaveOnce).cache();
+
+    /** Connects to nothing yet. */
+    public Cluster(ClusterSettings settings, AppIdentity app, ComponentHandle<ClusterStore> store, TimeSource time) {
+        this.store = store;
+        // Leases and certificates end by clocks that a test does not control.
+        this.identity = new ClusterIdentity(app, settings.keys(), time.uncontrolled());
+        this.member = new ClusterMember(RandomIds.uuid(), app, joined, settings.lease(), 0, time.uncontrolled());
+    }
+
+    /** Gets the keys, and becomes a member. Fails if the store does not become ready. */
+    public Mono<Void> join() {
+        return joined;
+    }
+
+    private Mono<Void> joinOnce() {
+        return store.whenReady().flatMap(ready -> identity.start(ready).then(member.join(ready)));
+    }
+
+    /** For the internal port and for calls of other members, after {@link #join}. */
+    public PeerCredentials credentials() {
+        return identity.credentials();
+    }
+
+    public Placement placement() {
+        return member.placement();
+    }
+
+    public NameResolver nameResolver() {
+        return member.nameResolver();
+    }
+
+    /** Sets who is told of the address of a member that has left or was evicted. */
+    public void onGone(Consumer<PeerAddress> listener) {
+        member.onGone(listener);
+    }
+
+    public ClusterStatus status() {
+        return member.status();
+    }
+
+    /** Must be called while the store is open. Never fails. */
+    public Mono<Void> leave() {
+        return left;
+    }
+
+    private Mono<Void> leaveOnce() {
+        identity.close();
+        return member.leave();
+    }
+}

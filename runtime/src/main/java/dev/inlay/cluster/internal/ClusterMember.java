@@ -1,0 +1,160 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.Placement;
+import dev.inlay.placement.Placements;
+import dev.inlay.placement.internal.MemberPlacement;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/** This instance in the member list, which feeds its placement and its name resolution. It has no sockets. Thread-safe. */
+final class ClusterMember implements Membership.Participant, MemberPlacement.Member {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+
+    private final AppIdentity app;
+    private final Membership membership;
+    private final MemberPlacement placement;
+    private final MemberResolver resolver;
+
+    private volatile Consumer<PeerAddress> goneListener = address -> {};
+    private volatile MemberList list;
+    private volatile @Nullable String conflict;
+    private Map<String, Map<String, String>> hosts = Map.of();
+
+    /**
+     * @param id differs for each start
+     * @param joined completes when names can be resolved
+     * @param pointsPerHost the places of each host on the ring; 0 for the default
+     */
+    ClusterMember(String id, AppIdentity app, Mono<Void> joined, Duration lease, int pointsPerHost, TimeSource time) {
+        this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
+        this.list = MemberList.empty(id);
+        this.membership = new Membership(id, this, lease, time);
+        this.placement = Placements.ofMembers(this, pointsPerHost);
+        this.resolver = new MemberResolver(membership, joined, time);
+    }
+
+    Placement placement() {
+        return placement;
+    }
+
+    NameResolver nameResolver() {
+        return resolver;
+    }
+
+    /** Sets who is told of an address that no member has any more. */
+    void onGone(Consumer<PeerAddress> listener) {
+        goneListener = listener;
+    }
+
+    /** Completes when the list has been read, or the first attempt has failed; further ones follow. */
+    Mono<Void> join(MemberStore store) {
+        return Mono.defer(() -> {
+            membership.start(store);
+            return membership.announce(false);
+        });
+    }
+
+    /** Ends the remaining actors first, because others start them afterwards. */
+    Mono<Void> leave() {
+        return placement.close().then(membership.leave());
+    }
+
+    ClusterStatus status() {
+        String failure = membership.failure();
+        return new ClusterStatus(
+                hasLease(),
+                list.members().values().stream()
+                        .map(MemberList.Entry::description)
+                        .toList(),
+                failure == null ? conflict : failure);
+    }
+
+    @Override
+    public boolean hasLease() {
+        return membership.hasLease();
+    }
+
+    @Override
+    public Mono<Void> announce() {
+        return membership.announce(true);
+    }
+
+    @Override
+    public MemberDescription describe() {
+        PeerAddress address = placement.address();
+        return new MemberDescription(
+                app, address, resolver.isServing(), address == null ? Set.of() : placement.hosted());
+    }
+
+    @Override
+    public void follow(MemberList next) {
+        MemberList previous = list;
+        list = next;
+        boolean isNew = next.version() != previous.version();
+        if (isNew) {
+            hosts = next.hosts(app.namespace());
+            resolver.follow(next);
+        }
+        placement.follow(hosts, next.stillRunning());
+        if (isNew) {
+            reportChanges(previous, next);
+        }
+        checkAddress(next);
+    }
+
+    private void reportChanges(MemberList previous, MemberList next) {
+        if (!previous.members().keySet().equals(next.members().keySet())) {
+            LOG.info("Members of the cluster: {}", next.members().size());
+        }
+        previous.others()
+                .filter(member -> !next.members().containsKey(member.id()))
+                .forEach(gone -> {
+                    PeerAddress address = gone.description().address();
+                    boolean isReused = next.members().values().stream()
+                            .anyMatch(member -> address != null
+                                    && address.equals(member.description().address()));
+                    if (address != null && !isReused) {
+                        goneListener.accept(address);
+                    }
+                });
+    }
+
+    /** An earlier run at this address acknowledges nothing that it has not seen, so one that does is another live instance. */
+    private void checkAddress(MemberList next) {
+        PeerAddress own = placement.address();
+        boolean isTaken = own != null
+                && resolver.isServing()
+                && next.others()
+                        .anyMatch(other -> own.equals(other.description().address())
+                                && other.description().isServing()
+                                && (conflict != null || other.acknowledgement().version() == next.version()));
+        if (!isTaken) {
+            conflict = null;
+        } else if (conflict == null) {
+            conflict = "another instance has the address " + own + ", too, so calls reach the wrong one and actors fail"
+                    + " (cure: give each an inlay.host-address at which the others reach it)";
+            LOG.error("In the cluster, {}", conflict);
+        }
+    }
+
+    @Override
+    public String draining() {
+        return DrainingActors.write(placement.draining(DrainingActors.MAX_ACTORS));
+    }
+
+    @Override
+    public void lapse() {
+        placement.lapse();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.component.Component;
+import dev.inlay.component.ComponentCategory;
+import reactor.core.publisher.Mono;
+
+/** The database through which instances form a cluster. */
+@ComponentCategory("cluster")
+public interface ClusterStore extends Component, MemberStore {
+
+    /** A text that all members share, such as their keys; empty if there is none. */
+    Mono<String> document(String name);
+
+    /**
+     * Stores a text if the current one is as expected.
+     *
+     * @param expected no characters if there must be none
+     * @return the text that is stored afterwards; no characters if there is none
+     */
+    Mono<String> replaceDocument(String name, String expected, String next);
+}

@@ -1,0 +1,64 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.peer.PeerAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member tells the others about itself.
+ *
+ * @param app with the default namespace if it has none
+ * @param address its internal port; null while that is not open
+ * @param isServing whether it accepts calls of its app id
+ * @param actorTypes those that it hosts
+ */
+public record MemberDescription(
+        AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {
+
+    /** Documents of version 1 do not name it. */
+    private static final int VERSION = 1;
+
+    /** Equal descriptions have the same text. */
+    String toJson() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("appId", app.appId());
+        fields.put("namespace", app.namespace());
+        if (address != null) {
+            fields.put("address", address.toString());
+        }
+        fields.put("serving", isServing);
+        fields.put("actorTypes", new TreeSet<>(actorTypes));
+        return new String(JsonCodec.standard().encode(fields), StandardCharsets.UTF_8);
+    }
+
+    /** Fails for a text that it does not understand: members that read the list differently would disagree about actors. */
+    static MemberDescription parse(String json) {
+        Object document = JsonCodec.standard().decode(json.getBytes(StandardCharsets.UTF_8), Object.class);
+        NewerFormatException.checkDocument("a member of the cluster", document, VERSION);
+        if (document instanceof Map<?, ?> fields
+                && fields.get("appId") instanceof String appId
+                && fields.get("namespace") instanceof String namespace
+                && fields.get("actorTypes") instanceof List<?> types) {
+            return new MemberDescription(
+                    new AppIdentity(appId, namespace),
+                    fields.get("address") instanceof String address ? PeerAddress.parse(address) : null,
+                    Boolean.TRUE.equals(fields.get("serving")),
+                    types.stream().map(String::valueOf).collect(Collectors.toUnmodifiableSet()));
+        }
+        throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
+    }
+
+    @Override
+    public String toString() {
+        return app.appId() + (address == null ? "" : " at " + address);
+    }
+}

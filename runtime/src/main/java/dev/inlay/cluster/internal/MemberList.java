@@ -1,0 +1,88 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
+import dev.inlay.peer.PeerAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of the member list, as one member reads it. Immutable.
+ *
+ * @param self the id of the reader
+ * @param members by their ids
+ */
+record MemberList(String self, long version, Map<String, Entry> members) {
+
+    /** @param text the description as it is stored */
+    record Entry(String id, String text, MemberDescription description, Acknowledgement acknowledgement) {}
+
+    static MemberList empty(String self) {
+        return new MemberList(self, 0, Map.of());
+    }
+
+    /** The list that follows this one. Only descriptions that have changed are parsed. */
+    MemberList next(MemberStore.Snapshot snapshot) {
+        Map<String, Entry> read = new LinkedHashMap<>();
+        for (MemberStore.Row row : snapshot.rows()) {
+            Entry known = members.get(row.id());
+            MemberDescription description = known != null && known.text().equals(row.description())
+                    ? known.description()
+                    : MemberDescription.parse(row.description());
+            read.put(row.id(), new Entry(row.id(), row.description(), description, row.acknowledgement()));
+        }
+        return new MemberList(self, snapshot.version(), read);
+    }
+
+    @Nullable Entry own() {
+        return members.get(self);
+    }
+
+    Stream<Entry> others() {
+        return members.values().stream().filter(member -> !member.id().equals(self));
+    }
+
+    /** Whether all others have applied this version or a later one. */
+    boolean isKnownToAll(long since) {
+        return others().allMatch(member -> member.acknowledgement().version() >= since);
+    }
+
+    /** Whether all others have applied the list, and run only their own actors. */
+    boolean isSettled() {
+        Acknowledgement done = new Acknowledgement(version, "");
+        return others().allMatch(member -> member.acknowledgement().equals(done));
+    }
+
+    /** The actors that others run although they do not belong to them; null while one of them has not told. */
+    @Nullable Set<Map.Entry<String, String>> stillRunning() {
+        Set<Map.Entry<String, String>> all = new HashSet<>();
+        for (Entry other : others().toList()) {
+            Acknowledgement acknowledgement = other.acknowledgement();
+            Set<Map.Entry<String, String>> actors =
+                    acknowledgement.version() == version ? DrainingActors.read(acknowledgement.draining()) : null;
+            if (actors == null) {
+                return null;
+            }
+            all.addAll(actors);
+        }
+        return all;
+    }
+
+    /** The app id of each host in a namespace, by actor type and address. */
+    Map<String, Map<String, String>> hosts(String namespace) {
+        Map<String, Map<String, String>> hosts = new HashMap<>();
+        for (Entry member : members.values()) {
+            MemberDescription host = member.description();
+            PeerAddress address = host.address();
+            if (address != null && host.app().namespace().equals(namespace)) {
+                host.actorTypes().forEach(type -> hosts.computeIfAbsent(type, first -> new HashMap<>())
+                        .put(address.toString(), host.app().appId()));
+            }
+        }
+        return hosts;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import reactor.core.publisher.Mono;
+
+/** Finds instances in the member list. While the database is unavailable, the last list applies. Thread-safe. */
+final class MemberResolver implements NameResolver {
+
+    /** How long an instance that could not be reached is only called if there is no other. */
+    private static final Duration AVOIDANCE = Duration.ofSeconds(5);
+
+    private final Membership membership;
+    private final Mono<Void> joined;
+    private final TimeSource time;
+
+    /** When each has failed. */
+    private final Map<PeerAddress, Long> unreachable = new ConcurrentHashMap<>();
+
+    private volatile Map<AppIdentity, List<PeerAddress>> instances = Map.of();
+    private volatile boolean isServing;
+
+    MemberResolver(Membership membership, Mono<Void> joined, TimeSource time) {
+        this.membership = membership;
+        this.joined = joined;
+        this.time = time;
+    }
+
+    boolean isServing() {
+        return isServing;
+    }
+
+    void follow(MemberList list) {
+        Map<AppIdentity, List<PeerAddress>> next = new HashMap<>();
+        list.members().values().stream()
+                .map(MemberList.Entry::description)
+                .filter(MemberDescription::isServing)
+                .collect(Collectors.groupingBy(MemberDescription::app))
+                .forEach((app, members) -> next.put(
+                        app,
+                        members.stream()
+                                .<PeerAddress>mapMulti((member, addresses) -> {
+                                    if (member.address() != null) {
+                                        addresses.accept(member.address());
+                                    }
+                                })
+                                .distinct()
+                                .toList()));
+        instances = next;
+    }
+
+    @Override
+    public Mono<Void> register(AppIdentity app, PeerAddress address) {
+        return Mono.defer(() -> {
+            isServing = true;
+            return membership.announce(false);
+        });
+    }
+
+    /** Completes when no member sends calls here any more, so that the port can be closed. */
+    @Override
+    public Mono<Void> unregister() {
+        return Mono.defer(() -> {
+            isServing = false;
+            return membership.announce(true);
+        });
+    }
+
+    @Override
+    public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
+        return joined.then(Mono.fromSupplier(() -> {
+            AppIdentity app = new AppIdentity(appId, new AppIdentity(appId, namespace).namespaceOrDefault());
+            List<PeerAddress> all = instances.getOrDefault(app, List.of());
+            if (all.isEmpty()) {
+                membership.refresh();
+            }
+            return unreachable.isEmpty() ? all : reachable(all);
+        }));
+    }
+
+    private List<PeerAddress> reachable(List<PeerAddress> all) {
+        unreachable.values().removeIf(since -> time.since(since).compareTo(AVOIDANCE) >= 0);
+        List<PeerAddress> others = all.stream()
+                .filter(address -> !unreachable.containsKey(address))
+                .toList();
+        return others.isEmpty() ? all : others;
+    }
+
+    @Override
+    public void forget(String appId, PeerAddress address) {
+        unreachable.put(address, time.nanoTime());
+    }
+
+    @Override
+    public Mono<List<String>> registeredAppIds() {
+        return Mono.fromSupplier(
+                () -> instances.keySet().stream().map(AppIdentity::appId).toList());
+    }
+
+    @Override
+    public String describe() {
+        return "the member list of the cluster";
+    }
+}

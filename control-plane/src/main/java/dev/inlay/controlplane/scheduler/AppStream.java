@@ -1,13 +1,13 @@
 package dev.inlay.controlplane.scheduler;
 
 import com.google.protobuf.Any;
-import dev.inlay.controlplane.scheduler.delivery.Delivery;
-import dev.inlay.controlplane.scheduler.delivery.Limit;
-import dev.inlay.controlplane.scheduler.delivery.Outlet;
-import dev.inlay.controlplane.scheduler.delivery.Subscription;
-import dev.inlay.controlplane.scheduler.delivery.TriggerLoop;
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.JobTimes;
+import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.Limit;
+import dev.inlay.job.internal.delivery.Outlet;
+import dev.inlay.job.internal.delivery.Subscription;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.scheduler.v1.ConcurrencyLimit;
 import dev.inlay.protocol.scheduler.v1.JobTargetType;

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.remote.internal.FailedTriggerMethods;
 import dev.inlay.job.remote.internal.FailedTriggerMethods.Item;
 import dev.inlay.job.remote.internal.FailedTriggerMethods.Reply;

@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.controlplane.scheduler.delivery.Delivery;
-import dev.inlay.controlplane.scheduler.delivery.Dispatcher;
-import dev.inlay.controlplane.scheduler.delivery.LimitUsage;
-import dev.inlay.controlplane.scheduler.delivery.TriggerListener;
-import dev.inlay.controlplane.scheduler.job.JobKeys;
+import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.Dispatcher;
+import dev.inlay.job.internal.delivery.LimitUsage;
+import dev.inlay.job.internal.delivery.TriggerListener;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.metrics.ProgramMetrics;
 import java.time.Duration;
 

@@ -7,13 +7,15 @@ import dev.inlay.controlplane.process.LifecyclePhases;
 import dev.inlay.controlplane.process.ProcessExit;
 import dev.inlay.controlplane.process.Readiness;
 import dev.inlay.controlplane.process.ServerStart;
-import dev.inlay.controlplane.scheduler.delivery.TriggerLoop;
-import dev.inlay.controlplane.scheduler.job.JobTimes;
-import dev.inlay.controlplane.scheduler.replica.Membership;
 import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.error.AddressUnavailableException;
 import dev.inlay.identity.IdentityTls;
 import dev.inlay.identity.PeerMatchers;
+import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.replica.Membership;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.peer.GrpcServer;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
@@ -47,6 +49,9 @@ final class SchedulerServer implements SmartLifecycle {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TRIM_INTERVAL = Duration.ofMinutes(1);
+
+    /** Of all applications together: a quarter of the chart's volume. */
+    private static final Retention ALL_FAILED = new Retention(100_000, 256 << 20);
 
     /** Dapr's keep-alive, by which a sidecar that has disappeared is detected. */
     private static final long KEEP_ALIVE_SECONDS = 3;
@@ -98,12 +103,13 @@ final class SchedulerServer implements SmartLifecycle {
         this.loops = loops;
         this.time = time;
         this.triggers = new TriggerLoop(store, times, metrics, limits.claimed(), limits.sent(), thread, time);
+        Readiness.Condition database = readiness.condition("the scheduler's database");
         this.membership = new Membership(
                 store,
                 triggers,
                 options.id(),
                 options.address(),
-                readiness.condition("the scheduler's database"),
+                new Membership.Availability(database::met, database::notMet),
                 () -> exit.fail(
                         Role.SCHEDULER.scope(),
                         "another scheduler uses the same database with the id " + options.id()
@@ -153,7 +159,7 @@ final class SchedulerServer implements SmartLifecycle {
     private Disposable trimFailedTriggers() {
         return Flux.interval(TRIM_INTERVAL, time.scheduler())
                 .onBackpressureDrop()
-                .concatMap(tick -> store.failedTriggers().trim(time.now()), 0)
+                .concatMap(tick -> store.failedTriggers().trim(JobKeys.FAILED, ALL_FAILED, time.now()), 0)
                 .subscribe();
     }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
-import dev.inlay.controlplane.scheduler.job.TestJobs;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.protocol.scheduler.v1.ConcurrencyLimit;
 import dev.inlay.protocol.scheduler.v1.ConcurrencyLimitActor;
 import dev.inlay.protocol.scheduler.v1.WatchJobsRequestInitial;
+import dev.inlay.testkit.internal.job.TestJobs;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,15 +1,15 @@
 package dev.inlay.controlplane.scheduler;
 
 import dev.inlay.app.JobMessages;
-import dev.inlay.controlplane.scheduler.job.TestJobs;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
 import dev.inlay.health.Readiness;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.job.remote.RemoteJobScheduler;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.sql.SQLException;

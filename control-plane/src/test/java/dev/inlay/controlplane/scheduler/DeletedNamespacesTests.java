@@ -3,10 +3,10 @@ package dev.inlay.controlplane.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.TestJobs;
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
-import dev.inlay.controlplane.scheduler.store.JobStore;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.testkit.internal.job.TestJobs;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;

@@ -1,22 +1,21 @@
 package dev.inlay.controlplane.scheduler;
 
 import com.google.protobuf.Any;
-import dev.inlay.controlplane.process.Readiness;
-import dev.inlay.controlplane.scheduler.delivery.Delivery;
-import dev.inlay.controlplane.scheduler.delivery.Outlet;
-import dev.inlay.controlplane.scheduler.delivery.Subscription;
-import dev.inlay.controlplane.scheduler.delivery.TriggerListener;
-import dev.inlay.controlplane.scheduler.delivery.TriggerLoop;
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.JobTimes;
-import dev.inlay.controlplane.scheduler.job.TestJobs;
-import dev.inlay.controlplane.scheduler.job.Trigger;
-import dev.inlay.controlplane.scheduler.replica.Membership;
 import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
-import dev.inlay.controlplane.scheduler.store.JobStore;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.Outlet;
+import dev.inlay.job.internal.delivery.Subscription;
+import dev.inlay.job.internal.delivery.TriggerListener;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.replica.Membership;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.JobTimes;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,7 +140,7 @@ final class SimulatedCluster {
                     triggers,
                     id,
                     id + ":50006",
-                    new Readiness(time).condition("the database"),
+                    new Membership.Availability(() -> {}, reason -> {}),
                     () -> violations.add("replica " + id + " was replaced"),
                     time);
             membership.start();

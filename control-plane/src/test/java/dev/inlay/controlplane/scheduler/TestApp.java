@@ -1,6 +1,5 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.controlplane.scheduler.job.TestJobs;
 import dev.inlay.protocol.scheduler.v1.DeleteByMetadataRequest;
 import dev.inlay.protocol.scheduler.v1.DeleteByNamePrefixRequest;
 import dev.inlay.protocol.scheduler.v1.DeleteJobRequest;
@@ -16,6 +15,7 @@ import dev.inlay.protocol.scheduler.v1.WatchJobsRequestInitial;
 import dev.inlay.protocol.scheduler.v1.WatchJobsRequestResult;
 import dev.inlay.protocol.scheduler.v1.WatchJobsRequestResultStatus;
 import dev.inlay.protocol.scheduler.v1.WatchJobsResponse;
+import dev.inlay.testkit.internal.job.TestJobs;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;

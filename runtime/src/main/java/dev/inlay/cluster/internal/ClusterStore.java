@@ -2,6 +2,7 @@ package dev.inlay.cluster.internal;
 
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentCategory;
+import dev.inlay.job.internal.store.JobStore;
 import reactor.core.publisher.Mono;
 
 /** The database through which instances form a cluster. */
@@ -18,4 +19,11 @@ public interface ClusterStore extends Component, MemberStore {
      * @return the text that is stored afterwards; no characters if there is none
      */
     Mono<String> replaceDocument(String name, String expected, String next);
+
+    /**
+     * A new replica's view of the jobs of one application. Applications share nothing: each has its own jobs, replicas and failed
+     * triggers, even under equal keys. Connects to nothing, and is closed with this component. Its calls must not delay the renewal of a
+     * lease.
+     */
+    JobStore jobs(String namespace, String appId);
 }

@@ -147,6 +147,13 @@ class ArchitectureTests {
                     "dev.inlay.identity..",
                     "dev.inlay.operator..",
                     "dev.inlay.job.remote..",
+                    "dev.inlay.job.internal.cluster..",
+                    "dev.inlay.job.internal.delivery..",
+                    "dev.inlay.job.internal.sql..",
+                    "dev.inlay.job.internal.store..",
+                    "dev.inlay.job.internal.trigger..",
+                    "dev.inlay.component.redis.job..",
+                    "dev.inlay.testkit.internal.job..",
                     "dev.inlay.placement..",
                     "dev.inlay.grpc..",
                     "dev.inlay.component.pluggable..",
@@ -159,7 +166,7 @@ class ArchitectureTests {
             .resideInAnyPackage("dev.inlay.protocol..", "io.dapr..", "com.google.protobuf..", "io.grpc..")
             .because(
                     "building blocks use their own types, and only the APIs, the protocols of peers and of the control"
-                            + " plane, pluggable components and the channel to the application convert them; the training run of the sidecar is a client of the gRPC API");
+                            + " plane, pluggable components and the channel to the application convert them; schedulers store jobs as messages; the training run of the sidecar is a client of the gRPC API");
 
     @ArchTest
     static final ArchRule publicSignaturesContainNoJsonLibrary = methods()

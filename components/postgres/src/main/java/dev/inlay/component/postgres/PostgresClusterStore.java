@@ -3,6 +3,7 @@ package dev.inlay.component.postgres;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
+import dev.inlay.job.internal.store.JobStore;
 import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.util.List;
@@ -170,6 +171,11 @@ final class PostgresClusterStore implements ClusterStore {
                         sql(REPLACE_DOCUMENT),
                         statement -> statement.bind(0, name).bind(1, next).bind(2, expected));
         return write.then(document(name)).defaultIfEmpty("");
+    }
+
+    @Override
+    public JobStore jobs(String namespace, String appId) {
+        throw new UnsupportedOperationException("cluster.postgresql keeps no jobs yet");
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.scheduler.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.Job;
 import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.time.TimeSource;

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.scheduler.admin;
 
-import dev.inlay.controlplane.scheduler.job.JobKeys;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.protocol.scheduler.v1.TargetActorReminder;
 import java.util.List;

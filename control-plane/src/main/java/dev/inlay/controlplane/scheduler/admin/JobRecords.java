@@ -1,11 +1,11 @@
 package dev.inlay.controlplane.scheduler.admin;
 
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.JobTimes;
-import dev.inlay.controlplane.scheduler.job.Micros;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.JobTimes;
+import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,9 +1,10 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import com.google.protobuf.Any;
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import java.io.IOException;

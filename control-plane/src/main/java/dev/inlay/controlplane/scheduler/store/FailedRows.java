@@ -1,17 +1,13 @@
 package dev.inlay.controlplane.scheduler.store;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
-import dev.inlay.controlplane.scheduler.job.JobKeys;
-import dev.inlay.controlplane.scheduler.job.Micros;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.internal.schedule.Retention;
-import dev.inlay.job.remote.internal.ExtraFields;
+import dev.inlay.job.internal.store.FailedJobs;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
-import dev.inlay.scheduler.JobData;
-import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,25 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailedRows {
 
-    private static final int ID_LENGTH = 16;
-
-    /** The data that are listed, and their type. */
-    private static final int DATA_START = FailedTrigger.MAX_LISTED_DATA + 512;
-
     private static final String FAILED = JdbcJobStore.IN_RANGE + " and queue = 'failed'";
     private static final String KEPT = FAILED + " and due_at > ?";
-    private static final String WITH_ID = " and substr(job_key, length(job_key) - " + (ID_LENGTH - 1) + ") = ?";
+    private static final String WITH_ID =
+            " and substr(job_key, length(job_key) - " + (FailedJobs.ID_LENGTH - 1) + ") = ?";
 
     private FailedRows() {}
 
     /** A failed trigger, and its job without data. */
     record Row(FailedTrigger trigger, NamedJob job) {}
-
-    /** What the keys of the failed triggers of a job's application start with. */
-    static String prefixOf(NamedJob job) {
-        return JobKeys.failedOf(
-                job.getMetadata().getNamespace(), job.getMetadata().getAppId());
-    }
 
     /**
      * Copies a trigger that is in this queue, in place of an earlier one of the same registration, or under the next id while that one
@@ -77,21 +63,16 @@ final class FailedRows {
             Statements database, Trigger trigger, long id, String queue, Instant failed, String reason)
             throws SQLException {
         boolean isRetry = JobKeys.isFailed(trigger.key());
-        String key = isRetry
-                ? trigger.key()
-                : prefixOf(trigger.job()) + HexFormat.of().toHexDigits(id);
-        NamedJob.Builder once = trigger.job().toBuilder().setUnknownFields(ExtraFields.reason(reason));
-        once.getJobBuilder().clearSchedule().clearTtl().clearRepeats().setDueTime("0s");
         int copied = database.update(
                 JdbcJobStore.INTO
                         + " select ?, ?, 0, failures + 1, 'failed', ?, tick_at, created_at, ?, data from inlay_jobs"
                         + JdbcJobStore.CLAIMED + JdbcJobStore.OR_REPLACE
                         + (isRetry ? "" : " where inlay_jobs.queue = 'failed'"),
                 statement -> {
-                    statement.setString(1, key);
+                    statement.setString(1, FailedJobs.key(trigger, id));
                     statement.setLong(2, ThreadLocalRandom.current().nextLong());
                     statement.setLong(3, Micros.of(failed));
-                    statement.setBytes(4, once.build().toByteArray());
+                    statement.setBytes(4, FailedJobs.definition(trigger, reason).toByteArray());
                     JobRows.setTrigger(statement, 5, trigger);
                     statement.setString(9, queue);
                 });
@@ -111,8 +92,9 @@ final class FailedRows {
     static List<Row> list(Statements database, String prefix, int limit, boolean withData, Instant now)
             throws SQLException {
         return database.query(
-                "select job_key, due_at, tick_at, failures, definition, coalesce(length(data), 0) as data_bytes,"
-                        + " substr(data, 1, " + (withData ? DATA_START : 0) + ") as data_start from inlay_jobs" + KEPT
+                "select " + JobRows.TRIGGER + ", due_at,"
+                        + " substr(data, 1, " + (withData ? FailedJobs.DATA_START : 0)
+                        + ") as data_start from inlay_jobs" + KEPT
                         + " order by due_at desc, job_key limit ?",
                 statement -> {
                     setKept(statement, 1, prefix, null, now);
@@ -130,7 +112,7 @@ final class FailedRows {
                     statement.setString(2, range.to());
                 },
                 row -> row.getString(1));
-        return keys.isEmpty() ? null : keys.get(0).substring(0, keys.get(0).length() - ID_LENGTH);
+        return keys.isEmpty() ? null : keys.get(0).substring(0, keys.get(0).length() - FailedJobs.ID_LENGTH);
     }
 
     /** @param id null for all */
@@ -180,44 +162,9 @@ final class FailedRows {
     }
 
     private static Row row(ResultSet row) throws SQLException {
-        String key = row.getString("job_key");
-        NamedJob job = JobRows.parse(row.getBytes("definition"));
-        ListedData data = ListedData.of(row.getBytes("data_start"), row.getInt("data_bytes"));
+        Trigger kept = JobRows.trigger(row);
         return new Row(
-                new FailedTrigger(
-                        key.substring(key.length() - ID_LENGTH),
-                        JobKeys.jobKey(job.getName(), job.getMetadata()),
-                        Micros.toInstant(row.getLong("tick_at")),
-                        Micros.toInstant(row.getLong("due_at")),
-                        row.getInt("failures"),
-                        ExtraFields.reasonOf(job),
-                        data.bytes(),
-                        data.data()),
-                job);
-    }
-
-    private record ListedData(int bytes, JobData data) {
-
-        /** @param start the first bytes of an {@link Any} of this length */
-        static ListedData of(byte @Nullable [] start, int length) {
-            if (start == null || start.length == 0) {
-                return new ListedData(length, JobData.NONE);
-            }
-            try {
-                CodedInputStream in = CodedInputStream.newInstance(start);
-                String type = "";
-                int tag = in.readTag();
-                if (WireFormat.getTagFieldNumber(tag) == Any.TYPE_URL_FIELD_NUMBER) {
-                    type = in.readString();
-                    tag = in.readTag();
-                }
-                int size = WireFormat.getTagFieldNumber(tag) == Any.VALUE_FIELD_NUMBER ? in.readRawVarint32() : 0;
-                return new ListedData(
-                        size,
-                        size > FailedTrigger.MAX_LISTED_DATA ? JobData.NONE : new JobData(type, in.readRawBytes(size)));
-            } catch (IOException longType) {
-                return new ListedData(length, JobData.NONE);
-            }
-        }
+                FailedJobs.listed(kept, Micros.toInstant(row.getLong("due_at")), row.getBytes("data_start")),
+                kept.job());
     }
 }

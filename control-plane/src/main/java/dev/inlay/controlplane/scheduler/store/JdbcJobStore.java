@@ -1,11 +1,17 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import com.google.protobuf.Any;
-import dev.inlay.controlplane.scheduler.job.Micros;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.job.internal.store.FailedJobs;
+import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.time.BlockingThreads;
 import java.sql.PreparedStatement;
@@ -58,9 +64,6 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
 
     static final String IN_RANGE = " where job_key >= ? and job_key < ?";
 
-    /** A list is in memory as a whole, of which a scheduler has little. */
-    private static final long MAX_LIST_SIZE = 16 << 20;
-
     /** With what each job needs apart from its content. */
     static final String ROW_BYTES = "200 + length(definition) + coalesce(length(data), 0)";
 
@@ -98,7 +101,7 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
         this.readConnection = new DatabaseConnection(url, properties);
         this.writes = new JobWriter(writeConnection, writer);
         this.replicas = new ReplicaTable();
-        this.failed = new FailedTriggerStore(writes, this::read);
+        this.failed = new JdbcFailedTriggers(writes, this::read);
     }
 
     /** Whether several replicas can share the database. */
@@ -179,8 +182,8 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
         return read(database -> {
             long size = database.query(SIZE + IN_RANGE, range, row -> row.getLong(1))
                     .get(0);
-            if (size > MAX_LIST_SIZE) {
-                throw new ListTooLongException(size, MAX_LIST_SIZE);
+            if (size > ListTooLongException.MAX_BYTES) {
+                throw new ListTooLongException(size, ListTooLongException.MAX_BYTES);
             }
             return database.query(
                     "select " + JobRows.JOB + " from inlay_jobs" + IN_RANGE + " order by job_key", range, JobRows::job);
@@ -225,6 +228,29 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
                 statement -> statement.setString(1, SCHEDULED),
                 row -> row.getLong(1));
         return next.isEmpty() ? null : Micros.toInstant(next.get(0));
+    }
+
+    @Override
+    public Mono<List<Trigger>> claimed() {
+        return writes.transaction(database -> database
+                .query(
+                        "select " + JobRows.TRIGGER + " from inlay_jobs where queue = ?",
+                        statement -> statement.setString(1, replicas.ownQueue()),
+                        JobRows.ifReadable(JobRows::trigger))
+                .stream()
+                .flatMap(row -> row)
+                .toList());
+    }
+
+    @Override
+    public Mono<List<Trigger>> scan(String after, int limit) {
+        return read(database -> database.query(
+                "select " + JobRows.TRIGGER + " from inlay_jobs where job_key > ? order by job_key limit ?",
+                statement -> {
+                    statement.setString(1, after);
+                    statement.setInt(2, limit);
+                },
+                JobRows::trigger));
     }
 
     @Override
@@ -315,7 +341,7 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
                     return database.update(
                             next == null ? END : CONTINUE, statement -> setFinish(statement, trigger, next));
                 })
-                .then(failed.trim(FailedRows.prefixOf(trigger.job()), Retention.PER_APPLICATION, now));
+                .then(failed.trim(FailedJobs.prefixOf(trigger.job()), Retention.PER_APPLICATION, now));
     }
 
     private void setFinish(PreparedStatement statement, Trigger trigger, @Nullable NextAttempt next)
@@ -332,7 +358,7 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
         statement.setString(index + 4, replicas.ownQueue());
     }
 
-    /** The triggers that {@link #fail} has kept. */
+    @Override
     public FailedTriggerStore failedTriggers() {
         return failed;
     }
@@ -343,7 +369,7 @@ public final class JdbcJobStore implements JobStore, AutoCloseable {
 
     private static <T> Mono<T> call(Scheduler thread, DatabaseConnection connection, DatabaseConnection.Work<T> work) {
         return Mono.fromCallable(() -> connection.autoCommit(work))
-                .onErrorMap(SQLException.class, StoreException::of)
+                .onErrorMap(SQLException.class, LostCommitException::failure)
                 .subscribeOn(thread);
     }
 

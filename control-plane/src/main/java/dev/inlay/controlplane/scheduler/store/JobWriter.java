@@ -110,7 +110,7 @@ final class JobWriter {
 
     private <T> Mono<T> add(Operation<T> operation) {
         return batcher.add(operation)
-                .onErrorMap(StoreException::of)
+                .onErrorMap(LostCommitException::failure)
                 .then(Mono.defer(() -> Mono.justOrEmpty(operation.result)));
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.job.internal.store.StoreException;
 import java.sql.SQLException;
 
 /** The connection broke during a commit, so nobody knows whether the database has executed it. */
@@ -9,5 +10,10 @@ final class LostCommitException extends SQLException {
 
     LostCommitException(SQLException cause) {
         super(cause.getMessage(), cause.getSQLState(), cause);
+    }
+
+    /** A failure of the database, as the scheduler knows it. */
+    static StoreException failure(Throwable error) {
+        return new StoreException(error, error instanceof LostCommitException);
     }
 }

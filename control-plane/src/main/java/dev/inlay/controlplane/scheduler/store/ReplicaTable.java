@@ -1,5 +1,7 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.Replica;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashSet;

@@ -1,9 +1,14 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import com.google.protobuf.Any;
-import dev.inlay.controlplane.scheduler.job.Trigger;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -42,7 +47,7 @@ public final class InMemoryJobs {
 
     /** The failure of a call that the database has executed. */
     public static RuntimeException lostReply() {
-        return StoreException.of(new LostCommitException(new SQLException("the connection was closed")));
+        return new StoreException(new SQLException("the connection was closed"), true);
     }
 
     private record Row(
@@ -218,6 +223,24 @@ public final class InMemoryJobs {
                 List<Row> left = queue(SCHEDULED);
                 return new Claimed(claimed, left.isEmpty() ? null : left.get(0).dueAt());
             });
+        }
+
+        @Override
+        public Mono<List<Trigger>> claimed() {
+            return call(() -> queue(own()).stream().map(Row::trigger).toList());
+        }
+
+        @Override
+        public Mono<List<Trigger>> scan(String after, int limit) {
+            return call(() -> rows.tailMap(after + "\0").values().stream()
+                    .limit(limit)
+                    .map(Row::trigger)
+                    .toList());
+        }
+
+        @Override
+        public FailedTriggerStore failedTriggers() {
+            throw new UnsupportedOperationException("the model keeps no failed triggers");
         }
 
         @Override

@@ -1,14 +1,17 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.testkit.internal.job.JobStoreRules;
+
 class InMemoryJobsTests extends JobStoreRules {
 
     private final InMemoryJobs jobs = new InMemoryJobs();
 
     @Override
-    JobStore connect() {
+    protected JobStore connect() {
         return jobs.connect(call -> call);
     }
 
     @Override
-    void disconnect() {}
+    protected void disconnect() {}
 }

@@ -2,6 +2,7 @@ package dev.inlay.controlplane.scheduler.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.job.internal.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

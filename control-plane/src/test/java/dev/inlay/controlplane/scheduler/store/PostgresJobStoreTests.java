@@ -2,6 +2,8 @@ package dev.inlay.controlplane.scheduler.store;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -13,20 +15,20 @@ import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class PostgresJobStoreTests extends JobStoreRules {
+class PostgresJobStoreTests extends FailedTriggerRules {
 
     private final List<JdbcJobStore> stores = new ArrayList<>();
     private String url = "";
 
     @BeforeEach
     @Override
-    void join() throws Exception {
+    protected void join() throws Exception {
         url = TestDatabase.create();
         super.join();
     }
 
     @Override
-    JobStore connect() throws IOException, SQLException {
+    protected JobStore connect() throws IOException, SQLException {
         JdbcJobStore store = new JdbcJobStore(url, new Properties());
         stores.add(store);
         return store;
@@ -49,7 +51,7 @@ class PostgresJobStoreTests extends JobStoreRules {
     }
 
     @Override
-    void disconnect() {
+    protected void disconnect() {
         stores.forEach(JdbcJobStore::close);
     }
 }

@@ -1,12 +1,14 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.io.TempDir;
 
-class SqliteJobStoreTests extends JobStoreRules {
+class SqliteJobStoreTests extends FailedTriggerRules {
 
     @TempDir
     Path folder;
@@ -14,14 +16,14 @@ class SqliteJobStoreTests extends JobStoreRules {
     private final List<JdbcJobStore> stores = new ArrayList<>();
 
     @Override
-    JobStore connect() {
+    protected JobStore connect() {
         JdbcJobStore store = new JdbcJobStore("jdbc:sqlite:" + folder.resolve("jobs.db"), new Properties());
         stores.add(store);
         return store;
     }
 
     @Override
-    void disconnect() {
+    protected void disconnect() {
         stores.forEach(JdbcJobStore::close);
     }
 }

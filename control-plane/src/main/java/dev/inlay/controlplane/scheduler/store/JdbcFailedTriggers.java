@@ -1,0 +1,76 @@
+package dev.inlay.controlplane.scheduler.store;
+
+import dev.inlay.internal.schedule.Retention;
+import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.scheduler.FailedTriggers;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/**
+ * The failed triggers in the database; see {@link FailedTriggers}. Methods take the {@linkplain JobKeys#failedOf prefix of an
+ * application}, and fail with {@link StoreException}. Thread-safe and non-blocking.
+ */
+final class JdbcFailedTriggers implements FailedTriggerStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+
+    /** Runs queries. */
+    interface Reader {
+        <T> Mono<T> read(DatabaseConnection.Work<T> work);
+    }
+
+    private final JobWriter writes;
+    private final Reader reads;
+    private final Set<String> waitingTrims = ConcurrentHashMap.newKeySet();
+
+    JdbcFailedTriggers(JobWriter writes, Reader reads) {
+        this.writes = writes;
+        this.reads = reads;
+    }
+
+    @Override
+    public Mono<FailedTriggers.Page> list(String prefix, int limit, Instant now) {
+        int listed = Math.max(0, Math.min(limit, FailedTriggers.MAX_LISTED));
+        return reads.read(database -> new FailedTriggers.Page(
+                FailedRows.count(database, prefix, null, now),
+                FailedRows.list(database, prefix, listed, true, now).stream()
+                        .map(FailedRows.Row::trigger)
+                        .toList()));
+    }
+
+    @Override
+    public Mono<Integer> retry(String prefix, @Nullable String id, Instant now) {
+        return writes.transaction(database -> FailedRows.retry(database, prefix, id, now));
+    }
+
+    @Override
+    public Mono<Integer> discard(String prefix, @Nullable String id, Instant now) {
+        return writes.transaction(database -> FailedRows.discard(database, prefix, id, now));
+    }
+
+    /** Triggers that fail at the same time share one statement. Never fails, because the next one does the same. */
+    @Override
+    public Mono<Void> trim(String prefix, Retention retention, Instant now) {
+        return Mono.defer(() -> !waitingTrims.add(prefix)
+                ? Mono.empty()
+                : writes.transaction(database -> {
+                            waitingTrims.remove(prefix);
+                            return FailedRows.trim(database, prefix, retention, now);
+                        })
+                        .doOnNext(TriggerLog::discarded)
+                        .doOnError(error -> {
+                            waitingTrims.remove(prefix);
+                            LOG.debug("Old failed triggers cannot be deleted", error);
+                        })
+                        .onErrorComplete()
+                        .then());
+    }
+}

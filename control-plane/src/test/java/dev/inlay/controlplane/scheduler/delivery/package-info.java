@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.controlplane.scheduler.delivery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.controlplane.scheduler.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,12 @@
+package dev.inlay.job.internal.delivery;
+
+import dev.inlay.job.internal.trigger.Trigger;
+import java.time.Instant;
+
+/**
+ * A trigger that is sent to a stream.
+ *
+ * @param id unique for the stream; the application returns it with the result
+ * @param began when the stream was chosen
+ */
+public record Delivery(long stream, long id, Trigger trigger, Instant began) {}

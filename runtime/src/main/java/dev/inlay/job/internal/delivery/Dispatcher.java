@@ -1,0 +1,332 @@
+package dev.inlay.job.internal.delivery;
+
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.Throttle;
+import dev.inlay.job.internal.delivery.Effect.ClaimParked;
+import dev.inlay.job.internal.delivery.Effect.Finish;
+import dev.inlay.job.internal.delivery.Effect.Park;
+import dev.inlay.job.internal.delivery.Effect.Send;
+import dev.inlay.job.internal.delivery.Effect.Throttled;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.time.TimeSource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which application gets a trigger, and when: in turn over all streams that accept its target, and within the
+ * concurrency limits. It has no threads and no connections: each method takes an event and returns what is to be done.
+ *
+ * <p>Invariants, for each trigger that it was given:
+ *
+ * <ul>
+ *   <li>It waits, or runs on exactly one stream, or has been returned by exactly one {@link Finish} or {@link Park}.
+ *   <li>A result is only accepted from the stream that the trigger runs on, and only once.
+ *   <li>If a stream ends, its triggers run again on another one. Without another one they are parked.
+ *   <li>At most {@link #MAX_CLAIMED} triggers of a target are here; more are parked until half of them are done. The same
+ *       happens if those of all targets have too many bytes. So memory is limited if applications are slow.
+ *   <li>While its application cannot be reached, the triggers of a target start as its {@link Throttle} allows.
+ * </ul>
+ *
+ * <p>Not thread-safe.
+ */
+public final class Dispatcher {
+
+    static final int MAX_CLAIMED = 10_000;
+
+    /** A target can always have so many triggers, however much memory the others use. */
+    static final int MIN_CLAIMED = 16;
+
+    private final long maxBytes;
+    private final TimeSource time;
+    private final Map<Long, Stream> streams = new LinkedHashMap<>();
+    private final Map<String, Target> targets = new HashMap<>();
+    private int replicas = 1;
+    private int ownIndex;
+
+    private static final class Stream {
+        private final long id;
+        private final Subscription subscription;
+        private final Map<Long, Delivery> running = new LinkedHashMap<>();
+        private long lastDelivery;
+
+        Stream(long id, Subscription subscription) {
+            this.id = id;
+            this.subscription = subscription;
+        }
+    }
+
+    private static final class Target {
+        private final String name;
+        private final TargetQueue queue = new TargetQueue();
+        private final List<Stream> streams = new ArrayList<>();
+        private final Throttle throttle = new Throttle();
+        private int next;
+        private boolean hasParked;
+
+        /** With so few triggers, parked ones are claimed again. */
+        private int resumeSize;
+
+        Target(String name) {
+            this.name = name;
+        }
+
+        Stream nextStream() {
+            next = next < streams.size() ? next : 0;
+            return streams.get(next++);
+        }
+    }
+
+    /**
+     * @param maxBytes the memory for the triggers of all targets
+     * @param time the time when triggers begin
+     */
+    public Dispatcher(long maxBytes, TimeSource time) {
+        this.maxBytes = maxBytes;
+        this.time = time;
+    }
+
+    /**
+     * An application has opened a stream.
+     *
+     * @param id unique for this object
+     */
+    public List<Effect> connect(long id, Subscription subscription) {
+        Stream stream = new Stream(id, subscription);
+        streams.put(id, stream);
+        List<Effect> effects = new ArrayList<>();
+        for (String name : subscription.targets()) {
+            Target target = targets.computeIfAbsent(name, Target::new);
+            target.streams.add(stream);
+            if (target.streams.size() == 1) {
+                applyLimits(target);
+            }
+            effects.add(new ClaimParked(name));
+        }
+        updateLimits(subscription, effects);
+        return effects;
+    }
+
+    /** A stream has ended. Its triggers count as not delivered. */
+    public List<Effect> disconnect(long id) {
+        Stream stream = streams.remove(id);
+        if (stream == null) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>();
+        subscriptionTargets(stream).forEach(target -> target.streams.remove(stream));
+        List<Delivery> interrupted = new ArrayList<>(stream.running.values());
+        interrupted.forEach(delivery -> end(delivery.trigger()));
+        for (int i = interrupted.size() - 1; i >= 0; i--) {
+            Trigger trigger = interrupted.get(i).trigger();
+            target(trigger).queue.addFirst(trigger);
+        }
+        updateLimits(stream.subscription, effects);
+        subscriptionTargets(stream).forEach(target -> startWaiting(target, effects));
+        return effects;
+    }
+
+    /** This replica has claimed triggers. */
+    public List<Effect> trigger(Collection<Trigger> claimed) {
+        List<Effect> effects = new ArrayList<>(claimed.size());
+        long bytes = 0;
+        for (Target target : targets.values()) {
+            bytes += target.queue.bytes();
+        }
+        for (Trigger trigger : claimed) {
+            Target target = targets.get(trigger.target());
+            if (target == null) {
+                effects.add(new Park(trigger));
+            } else if (target.queue.size() >= (bytes < maxBytes ? MAX_CLAIMED : MIN_CLAIMED)) {
+                target.hasParked = true;
+                target.resumeSize = target.queue.size() / 2;
+                effects.add(new Park(trigger));
+            } else {
+                target.queue.add(trigger);
+                bytes += trigger.bytes();
+                int before = effects.size();
+                startWaiting(target, effects);
+                if (effects.size() == before && target.throttle.allows(time.now())) {
+                    effects.add(new Throttled(target.name, target.queue.limitOf(trigger)));
+                }
+            }
+        }
+        return effects;
+    }
+
+    /** An application has returned a result. Unknown ones have no effect: the trigger may run elsewhere by now. */
+    public List<Effect> finish(long stream, long id, Outcome outcome) {
+        Delivery delivery = remove(stream, id);
+        if (delivery == null) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>();
+        effects.add(new Finish(delivery, outcome));
+        Target target = target(delivery.trigger());
+        target.throttle.ended(outcome, time.now());
+        startWaiting(target, effects);
+        return effects;
+    }
+
+    /** Time has passed, so throttled triggers may start. Must be called about once a second. */
+    public List<Effect> tick() {
+        List<Effect> effects = new ArrayList<>();
+        List.copyOf(targets.values()).forEach(target -> startWaiting(target, effects));
+        return effects;
+    }
+
+    /** A trigger was not sent, because its job has been deleted or replaced. */
+    public List<Effect> drop(Delivery unsent) {
+        if (remove(unsent.stream(), unsent.id()) == null) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>();
+        startWaiting(target(unsent.trigger()), effects);
+        return effects;
+    }
+
+    /** Whether a trigger still runs on its stream. */
+    public boolean isRunning(Delivery delivery) {
+        Stream stream = streams.get(delivery.stream());
+        return stream != null && stream.running.containsKey(delivery.id());
+    }
+
+    /** Forgets all triggers, which belong to other replicas now. The streams stay. */
+    public void forgetTriggers() {
+        for (Stream stream : streams.values()) {
+            stream.running.values().forEach(delivery -> end(delivery.trigger()));
+            stream.running.clear();
+        }
+        targets.values().forEach(target -> target.queue.clear());
+    }
+
+    /**
+     * The replicas have changed, which share the concurrency limits.
+     *
+     * @param count how many there are
+     * @param index the position of this one, from 0
+     */
+    public List<Effect> share(int count, int index) {
+        replicas = Math.max(1, count);
+        ownIndex = index;
+        List<Effect> effects = new ArrayList<>();
+        for (Target target : List.copyOf(targets.values())) {
+            applyLimits(target);
+            startWaiting(target, effects);
+        }
+        return effects;
+    }
+
+    /** Whether parked triggers of a target can be delivered now. */
+    public boolean accepts(String name) {
+        Target target = targets.get(name);
+        return target != null && !target.hasParked;
+    }
+
+    /** The number of open streams. */
+    public int streams() {
+        return streams.size();
+    }
+
+    /** How much the concurrency limits are used. */
+    public List<LimitUsage> limitUsage() {
+        return targets.values().stream()
+                .flatMap(target -> target.queue.usage(target.name).stream())
+                .toList();
+    }
+
+    /** The number of triggers that wait or run here. */
+    public int claimed() {
+        return targets.values().stream().mapToInt(target -> target.queue.size()).sum();
+    }
+
+    private @Nullable Delivery remove(long id, long deliveryId) {
+        Stream stream = streams.get(id);
+        Delivery delivery = stream == null ? null : stream.running.remove(deliveryId);
+        if (delivery != null) {
+            end(delivery.trigger());
+        }
+        return delivery;
+    }
+
+    private void end(Trigger trigger) {
+        target(trigger).queue.end(trigger);
+    }
+
+    private Target target(Trigger trigger) {
+        return targets.computeIfAbsent(trigger.target(), Target::new);
+    }
+
+    private List<Target> subscriptionTargets(Stream stream) {
+        return stream.subscription.targets().stream()
+                .map(name -> targets.computeIfAbsent(name, Target::new))
+                .toList();
+    }
+
+    private void startWaiting(Target target, List<Effect> effects) {
+        if (target.streams.isEmpty()) {
+            target.queue.clear().forEach(trigger -> effects.add(new Park(trigger)));
+            targets.remove(target.name);
+            return;
+        }
+        Instant now = time.now();
+        while (target.throttle.allows(now)) {
+            Trigger next = target.queue.start();
+            if (next == null) {
+                break;
+            }
+            target.throttle.started(now);
+            Stream stream = target.nextStream();
+            Delivery delivery = new Delivery(stream.id, ++stream.lastDelivery, next, now);
+            stream.running.put(delivery.id(), delivery);
+            effects.add(new Send(delivery));
+        }
+        if (target.hasParked && target.queue.size() <= target.resumeSize) {
+            target.hasParked = false;
+            effects.add(new ClaimParked(target.name));
+        }
+    }
+
+    /** Applies the limits that an opened or closed stream may have changed. */
+    private void updateLimits(Subscription changed, List<Effect> effects) {
+        Set<String> names = new HashSet<>();
+        changed.limits().forEach(limit -> names.add(limit.target()));
+        for (String name : names) {
+            Target target = targets.get(name);
+            if (target != null) {
+                applyLimits(target);
+                startWaiting(target, effects);
+            }
+        }
+    }
+
+    private void applyLimits(Target target) {
+        int all = TargetQueue.UNLIMITED;
+        Map<String, Integer> byKey = new HashMap<>();
+        for (Stream stream : streams.values()) {
+            for (Limit limit : stream.subscription.limits()) {
+                if (limit.target().equals(target.name)) {
+                    if (limit.concurrencyKey().isEmpty()) {
+                        all = ownShare(limit.max());
+                    } else {
+                        byKey.put(limit.concurrencyKey(), ownShare(limit.max()));
+                    }
+                }
+            }
+        }
+        target.queue.limit(all, byKey);
+    }
+
+    /** At least 1, so that no trigger waits forever; the sum can then exceed a limit below the number of replicas. */
+    private int ownShare(int limit) {
+        int share = limit / replicas + (ownIndex < limit % replicas ? 1 : 0);
+        return Math.max(1, share);
+    }
+}

@@ -1,0 +1,161 @@
+package dev.inlay.job.internal.replica;
+
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.Replica;
+import dev.inlay.time.Durations;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * The registration of this replica. It is renewed every second; whoever does not renew it is expelled by the others, which
+ * then trigger its jobs. Thread-safe.
+ */
+public final class Membership {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
+
+    private final JobStore store;
+    private final TriggerLoop triggers;
+    private final String id;
+    private final String address;
+    private final Availability availability;
+    private final Runnable replaced;
+    private final TimeSource time;
+    private final ReplicaWatch watch = new ReplicaWatch();
+    private final Sinks.Many<List<String>> addresses = Sinks.many().replay().latest();
+    private final Disposable.Swap renewals = Disposables.swap();
+    private volatile @Nullable Replica self;
+    private List<String> latest = List.of();
+
+    /** @param unavailable gets the reason */
+    public record Availability(Runnable available, Consumer<String> unavailable) {}
+
+    /**
+     * @param id unique among the replicas
+     * @param address host and port for applications
+     * @param availability is told whether the database is available
+     * @param replaced is called if another process registers with the same id
+     */
+    public Membership(
+            JobStore store,
+            TriggerLoop triggers,
+            String id,
+            String address,
+            Availability availability,
+            Runnable replaced,
+            TimeSource time) {
+        this.store = store;
+        this.triggers = triggers;
+        this.id = id;
+        this.address = address;
+        this.availability = availability;
+        this.replaced = replaced;
+        this.time = time;
+    }
+
+    /** Registers this replica and keeps it registered. Waits as long as the database is not available. */
+    public void start() {
+        renewals.update(Flux.interval(Duration.ZERO, PERIOD, time.scheduler())
+                .onBackpressureDrop()
+                .concatMap(tick -> renew().or(reportSilence()).onErrorResume(this::fail), 1)
+                .subscribe());
+    }
+
+    /** Never ends. A server that has vanished, or a pooler that waits for one, lets a renewal fail only much later. */
+    private Mono<Void> reportSilence() {
+        return Mono.delay(MAX_SILENCE, time.scheduler())
+                .doOnNext(late -> availability.unavailable().accept("no response for " + Durations.format(MAX_SILENCE)))
+                .then(Mono.never());
+    }
+
+    /** Host and port of all replicas, now and after each change. */
+    public Flux<List<String>> addresses() {
+        return addresses.asFlux();
+    }
+
+    private Mono<Void> renew() {
+        Replica current = self;
+        return current == null ? join() : store.renew().flatMap(registered -> update(current, registered));
+    }
+
+    private Mono<Void> join() {
+        return store.join(id, address)
+                .doOnNext(joined -> {
+                    self = joined;
+                    LOG.info("Registered as {} with address {}", id, address);
+                    triggers.start();
+                })
+                .then(Mono.defer(this::renew));
+    }
+
+    private Mono<Void> update(Replica current, List<Replica> registered) {
+        if (store.mayHaveLostWrites()) {
+            LOG.warn("The database has failed over or restarted: the jobs of this replica are claimed again");
+            return registerAgain();
+        }
+        availability.available().run();
+        Optional<Replica> own =
+                registered.stream().filter(each -> each.id().equals(id)).findFirst();
+        if (own.isEmpty()) {
+            LOG.warn("The other replicas have taken over the jobs of this one, because it did not respond");
+            return registerAgain();
+        }
+        if (!own.get().isSameRun(current)) {
+            stop();
+            replaced.run();
+            return Mono.empty();
+        }
+        if (triggers.hasLostClaims()) {
+            LOG.warn("The connection to the database broke while jobs were claimed: they are claimed again");
+            return registerAgain();
+        }
+        publish(registered.stream().map(Replica::address).sorted().toList());
+        return Flux.fromIterable(watch.update(current, registered))
+                .concatMap(missing -> {
+                    LOG.warn("Replica {} does not respond, its jobs are taken over", missing.id());
+                    return store.expel(missing);
+                })
+                .then();
+    }
+
+    /** As a new run, which has claimed nothing yet. */
+    private Mono<Void> registerAgain() {
+        triggers.forgetTriggers();
+        self = null;
+        return renew();
+    }
+
+    private void publish(List<String> next) {
+        if (!next.equals(latest)) {
+            latest = next;
+            triggers.share(next.size(), next.indexOf(address));
+            addresses.tryEmitNext(next);
+        }
+    }
+
+    private Mono<Void> fail(Throwable error) {
+        availability.unavailable().accept(String.valueOf(error.getMessage()));
+        return Mono.empty();
+    }
+
+    /** Stops to renew the registration. */
+    public void stop() {
+        renewals.dispose();
+        addresses.tryEmitComplete();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.inlay.job.internal.store;
+
+import com.google.protobuf.Any;
+import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.protocol.scheduler.v1.NamedJob;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * The jobs, in a database that several replicas can share.
+ *
+ * <p>A due job is claimed by one replica, which triggers it and then records what follows. If the replica disappears, the
+ * others expel it, which returns its triggers. From then on nothing that it writes about them has an effect.
+ *
+ * <p>Each job is in one queue: scheduled (by the time of its next attempt), claimed by the run of a replica, parked for its target, or
+ * failed. Each operation is atomic. One on a claimed trigger has an effect only if the job is in the queue of this run and has the same
+ * generation and numbers of triggers and failures, so it can be repeated. Times are stored in microseconds and come from the caller. Keys
+ * are ordered by their bytes in UTF-8. An object is one replica. {@code JobStoreRules} in the testkit checks all this.
+ *
+ * <p>A call completes when its changes are durable, and fails with {@link StoreException} if the database cannot be used.
+ * Thread-safe and non-blocking.
+ */
+public interface JobStore {
+
+    /**
+     * Registers this replica, which can then claim triggers. Returns the triggers that an earlier run with the same id has
+     * left.
+     *
+     * @param address host and port for applications
+     */
+    Mono<Replica> join(String id, String address);
+
+    /** Renews the registration of this replica, and returns the triggers of runs that are not registered to the scheduled ones.
+     *
+     * @return all replicas in the order of their ids; without this one if it has been expelled
+     */
+    Mono<List<Replica>> renew();
+
+    /**
+     * Whether the latest renewal has found that the database failed over or restarted since the renewal or join before it. The
+     * registration of this replica and the results of its last triggers may be missing then.
+     */
+    default boolean mayHaveLostWrites() {
+        return false;
+    }
+
+    /**
+     * Removes a replica that has not renewed its registration, and returns its triggers.
+     *
+     * @param replica its last known state: one that has been renewed since is not removed
+     */
+    Mono<Void> expel(Replica replica);
+
+    /** Removes this replica and returns its triggers. */
+    Mono<Void> leave();
+
+    /**
+     * Creates a job or replaces the one with the same key.
+     *
+     * @param first its first trigger; if it is already due, this replica claims it
+     * @param data null for none
+     * @param overwrite whether to replace a job
+     * @return whether it was stored; false if there is one that must not be replaced
+     */
+    Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite);
+
+    /** The job with this key, with its data; empty if there is none. */
+    Mono<NamedJob> get(String key);
+
+    /** The jobs whose keys start with a prefix, in the order of their keys. Fails with {@link ListTooLongException}. */
+    Mono<List<NamedJob>> list(String prefix);
+
+    /** Deletes a job. Succeeds if there is none. */
+    Mono<Void> delete(String key);
+
+    /** Deletes the jobs whose keys start with a prefix. */
+    Mono<Void> deleteAll(String prefix);
+
+    /** Triggers that this replica has claimed. */
+    record Claimed(List<Trigger> triggers, @Nullable Instant nextDue) {}
+
+    /**
+     * Claims triggers that are due, oldest first.
+     *
+     * @return the triggers, and when the next one is due that was not claimed; null if there is none
+     */
+    Mono<Claimed> claimDue(Instant now, int limit);
+
+    /** All triggers that this run has claimed, in any order. Changes nothing. It finds the claims whose replies were lost. */
+    Mono<List<Trigger>> claimed();
+
+    /**
+     * Jobs and failed triggers of all queues with their progress, in the order of their keys. Needs no {@link #join}, and changes nothing.
+     *
+     * @param after only greater keys; no characters for all
+     */
+    Mono<List<Trigger>> scan(String after, int limit);
+
+    /** Claims parked triggers of a target, oldest first. */
+    Mono<List<Trigger>> claimParked(String target, int limit);
+
+    /** The targets of parked triggers. */
+    Mono<List<String>> parkedTargets();
+
+    /** Returns a claimed trigger until it is claimed for its target. */
+    Mono<Void> park(Trigger trigger);
+
+    /**
+     * The data of claimed triggers, in their order. It is missing if the trigger is not claimed any more, because its job has
+     * been deleted or replaced, or another replica has taken it over. The data of a job without data is the default instance.
+     */
+    Mono<List<Optional<Any>>> load(List<Trigger> triggers);
+
+    /**
+     * Records the end of a claimed trigger.
+     *
+     * @param next when the job is triggered next; null deletes it
+     */
+    Mono<Void> finish(Trigger trigger, @Nullable NextAttempt next);
+
+    /**
+     * The same for a trigger whose attempts are used up, which is kept as a failed one in the same transaction; see {@link FailedJobs}.
+     * Afterwards those of its application are trimmed to {@link Retention#PER_APPLICATION}.
+     */
+    Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason);
+
+    /** The triggers that {@link #fail} has kept. */
+    FailedTriggerStore failedTriggers();
+}

@@ -1,0 +1,15 @@
+package dev.inlay.job.internal.store;
+
+/** The jobs of a list would need too much memory. */
+public final class ListTooLongException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /** A list is in memory as a whole. A job counts with its definition, its data and 200 bytes. */
+    public static final long MAX_BYTES = 16 << 20;
+
+    public ListTooLongException(long bytes, long limit) {
+        super("the jobs with their data have " + (bytes >> 20) + " MiB (expected: at most " + (limit >> 20)
+                + " MiB for a list; cure: get or delete them by their names)");
+    }
+}

@@ -1,0 +1,58 @@
+package dev.inlay.job.internal.trigger;
+
+import dev.inlay.app.JobMessages;
+import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import java.time.Instant;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link TriggerRule} for the jobs of Dapr's protocol. Immutable. */
+public final class JobTimes {
+
+    /** Times do not depend on the key. */
+    private static final JobKey ANY_KEY = new JobKey(JobTarget.APPLICATION, "");
+
+    private final TriggerRule rule;
+
+    /** @param zone the time zone of schedules that do not name one */
+    public JobTimes(ZoneId zone) {
+        this.rule = new TriggerRule(zone);
+    }
+
+    /** See {@link TriggerRule#first}. */
+    public @Nullable NextAttempt first(Job job, Instant now) {
+        return rule.first(convert(job), now);
+    }
+
+    /** See {@link TriggerRule#after}. */
+    public TriggerRule.Step after(Trigger trigger, Outcome outcome, Instant began, Instant now) {
+        return rule.after(convert(trigger.job().getJob()), trigger.progress(), outcome, began, now);
+    }
+
+    /** See {@link TriggerRule#isLastAttempt}. */
+    public static boolean isLastAttempt(Trigger trigger) {
+        return TriggerRule.isLastAttempt(convert(trigger.job().getJob()), trigger.progress());
+    }
+
+    private static dev.inlay.scheduler.Job convert(Job job) {
+        return new dev.inlay.scheduler.Job(
+                ANY_KEY,
+                job.getSchedule(),
+                job.getDueTime(),
+                job.getTtl(),
+                job.hasRepeats() ? repeats(job.getRepeats()) : null,
+                JobData.NONE,
+                JobMessages.policy(job.getFailurePolicy()));
+    }
+
+    /** The number is unsigned in the protocol. */
+    private static int repeats(int repeats) {
+        return repeats < 0 ? Integer.MAX_VALUE : repeats;
+    }
+}

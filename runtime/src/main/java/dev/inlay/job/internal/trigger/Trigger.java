@@ -1,0 +1,29 @@
+package dev.inlay.job.internal.trigger;
+
+import dev.inlay.internal.schedule.Progress;
+import dev.inlay.protocol.scheduler.v1.NamedJob;
+
+/**
+ * A due job that this replica triggers.
+ *
+ * @param key see {@link JobKeys}
+ * @param generation differs for each registration of a key: what happens to a trigger of a replaced job has no effect
+ * @param target the part of the key that says which applications accept it
+ * @param job the job without its data
+ * @param dataBytes the size of its data, which stay in the database until they are sent
+ */
+public record Trigger(String key, long generation, String target, Progress progress, NamedJob job, int dataBytes) {
+
+    /** The objects of a claimed trigger, apart from their texts. */
+    private static final int OVERHEAD = 600;
+
+    /** The memory that this needs. */
+    public long bytes() {
+        return (long) OVERHEAD + key.length() + target.length() + job.getSerializedSize();
+    }
+
+    /** The name that concurrency limits refer to; empty if there is none. */
+    public String concurrencyKey() {
+        return job.getMetadata().getConcurrencyKey();
+    }
+}

@@ -8,21 +8,19 @@ import dev.inlay.component.Component;
 import dev.inlay.lock.LockStore;
 import dev.inlay.lock.UnlockStatus;
 import dev.inlay.testkit.component.ComponentRules;
+import dev.inlay.testkit.internal.ShiftedClock;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -193,34 +191,5 @@ public abstract class LockStoreKit implements ComponentRules {
                 .repeatWhenEmpty(misses -> misses));
 
         assertThat(winners).hasSize(1);
-    }
-
-    /** The system's scheduler with a wrong time of day. */
-    private record ShiftedClock(Duration shift) implements Scheduler {
-
-        @Override
-        public long now(TimeUnit unit) {
-            return Schedulers.parallel().now(unit) + unit.convert(shift);
-        }
-
-        @Override
-        public Disposable schedule(Runnable task) {
-            return Schedulers.parallel().schedule(task);
-        }
-
-        @Override
-        public Disposable schedule(Runnable task, long delay, TimeUnit unit) {
-            return Schedulers.parallel().schedule(task, delay, unit);
-        }
-
-        @Override
-        public Disposable schedulePeriodically(Runnable task, long delay, long period, TimeUnit unit) {
-            return Schedulers.parallel().schedulePeriodically(task, delay, period, unit);
-        }
-
-        @Override
-        public Worker createWorker() {
-            return Schedulers.parallel().createWorker();
-        }
     }
 }

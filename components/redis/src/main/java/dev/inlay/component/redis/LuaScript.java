@@ -25,26 +25,26 @@ import reactor.core.publisher.Mono;
  *
  * <p>A script is called by its digest. Its text is sent only if the server does not know it yet.
  */
-enum LuaScript {
+final class LuaScript {
 
     /** Writes one hash. */
-    SET(read("set.lua")),
+    static final LuaScript SET = new LuaScript(read("set.lua"));
 
     /** Checks expected values and applies any changes, all or none. */
-    TRANSACT(read("transact.lua")),
+    static final LuaScript TRANSACT = new LuaScript(read("transact.lua"));
 
     /** The first step of a {@link ClusterJournal}. */
-    COMMIT(withTransact("commit.lua")),
+    static final LuaScript COMMIT = new LuaScript(withTransact("commit.lua"));
 
     /** The second step, for each key. */
-    APPLY(withTransact("apply.lua")),
+    static final LuaScript APPLY = new LuaScript(withTransact("apply.lua"));
 
     /** The last step. */
-    FINISH(read("finish.lua")),
+    static final LuaScript FINISH = new LuaScript(read("finish.lua"));
     /** Acquires a lock. */
-    LOCK(read("lock.lua")),
+    static final LuaScript LOCK = new LuaScript(read("lock.lua"));
     /** Renews or releases a lock. */
-    OWN_LOCK(read("own-lock.lua"));
+    static final LuaScript OWN_LOCK = new LuaScript(read("own-lock.lua"));
 
     private final byte[] text;
     private final byte[] digest;
@@ -118,7 +118,7 @@ enum LuaScript {
         return "local function transact(KEYS, ARGV)\n" + read("transact.lua") + "\nend\n" + read(file);
     }
 
-    private static String read(String file) {
+    static String read(String file) {
         try (InputStream stream = LuaScript.class.getResourceAsStream(file)) {
             return new String(Objects.requireNonNull(stream, file).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -91,7 +91,7 @@ final class RedisStateStore implements StateStore {
     @Override
     public Mono<Void> init() {
         // The scripts are read from files, which the event loop of the first write must not do.
-        return Mono.fromSupplier(LuaScript::values)
+        return Mono.fromSupplier(() -> LuaScript.SET)
                 .subscribeOn(Schedulers.boundedElastic())
                 .then(RedisConnection.open(settings, shared, context.time()))
                 .flatMap(link -> link.ping()

@@ -1,0 +1,104 @@
+package dev.inlay.component.redis;
+
+import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.internal.format.NewerFormatException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import reactor.core.publisher.Mono;
+
+/** The members and documents of a cluster in Redis. Each operation is one call of {@code members.lua}, which describes the keys. */
+final class RedisClusterStore implements ClusterStore {
+
+    /** Of all keys, also those of jobs. */
+    private static final int FORMAT = 1;
+
+    private final ComponentLink link;
+    private final ClusterKeyNames names;
+    private final List<String> keys;
+
+    /** Read at the first use. */
+    private static final class Script {
+        static final LuaScript MEMBERS = new LuaScript(LuaScript.read("members.lua"));
+    }
+
+    RedisClusterStore(ComponentLink link, ClusterKeyNames names) {
+        this.link = link;
+        this.names = names;
+        this.keys = List.of(
+                names.shared("members"), names.shared("leases"), names.shared("documents"), names.shared("format"));
+    }
+
+    @Override
+    public Mono<Void> init() {
+        return link.open(
+                () -> Script.MEMBERS, opened -> ScriptReply.of(Script.MEMBERS, opened, keys, List.of("format", FORMAT))
+                        .doOnNext(reply -> NewerFormatException.check(
+                                "the Redis key " + names.shared("members"), reply.number(), FORMAT)));
+    }
+
+    private Mono<ScriptReply> run(Object... arguments) {
+        return link.use(open -> ScriptReply.of(Script.MEMBERS, open, keys, List.of(arguments)));
+    }
+
+    @Override
+    public Mono<Boolean> put(String id, String description, Duration lease) {
+        return run("put", id, description, lease.toMillis()).map(ScriptReply::flag);
+    }
+
+    @Override
+    public Mono<Renewal> renew(String id, Duration lease, Acknowledgement acknowledgement) {
+        return run("renew", id, lease.toMillis(), acknowledgement.version() + " " + acknowledgement.draining())
+                .filter(ScriptReply::hasNext)
+                .map(reply -> new Renewal(reply.number(), reply.flag()));
+    }
+
+    @Override
+    public Mono<Void> remove(String id) {
+        return run("remove", id).then();
+    }
+
+    @Override
+    public Mono<Void> evictExpired() {
+        return run("evict").then();
+    }
+
+    @Override
+    public Mono<Snapshot> list() {
+        return run("list").map(reply -> {
+            long version = reply.number();
+            List<Row> rows = new ArrayList<>();
+            while (reply.hasNext()) {
+                rows.add(new Row(reply.text(), reply.text(), new Acknowledgement(reply.number(), reply.text())));
+            }
+            rows.sort(Comparator.comparing(Row::id));
+            return new Snapshot(version, rows);
+        });
+    }
+
+    @Override
+    public Mono<String> document(String name) {
+        return run("document", name).filter(ScriptReply::hasNext).map(ScriptReply::text);
+    }
+
+    @Override
+    public Mono<String> replaceDocument(String name, String expected, String next) {
+        return run("replaceDocument", name, expected, next).map(ScriptReply::text);
+    }
+
+    @Override
+    public Mono<Void> ping() {
+        return link.use(RedisConnection::probeWrites);
+    }
+
+    @Override
+    public String address() {
+        return link.settings().address();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return link.close();
+    }
+}

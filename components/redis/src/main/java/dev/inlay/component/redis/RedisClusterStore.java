@@ -2,6 +2,7 @@ package dev.inlay.component.redis;
 
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.job.internal.store.JobStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,6 +86,11 @@ final class RedisClusterStore implements ClusterStore {
     @Override
     public Mono<String> replaceDocument(String name, String expected, String next) {
         return run("replaceDocument", name, expected, next).map(ScriptReply::text);
+    }
+
+    @Override
+    public JobStore jobs(String namespace, String appId) {
+        throw new UnsupportedOperationException("cluster.redis keeps no jobs yet");
     }
 
     @Override

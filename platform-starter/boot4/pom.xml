@@ -42,6 +42,11 @@
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
     </dependency>
+    <!-- For inlay.cluster.store=postgresql. DriverImportFilter keeps its R2DBC driver from changing the application. -->
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-postgres</artifactId>
+    </dependency>
     <!-- Conditions in manifests. -->
     <dependency>
       <groupId>org.projectnessie.cel</groupId>

@@ -15,7 +15,7 @@ import reactor.util.retry.Retry;
 @RestController
 class CustomerController {
 
-    /** Instances without a placement service take an actor from each other. Nothing was written then, so a retry is safe. */
+    /** An instance has lost the actor to another, as after a long pause. Nothing was written then, so a retry is safe. */
     private static final Retry ACTIVATION_LOST = Retry.backoff(10, Duration.ofMillis(10))
             .filter(error -> error instanceof InlayException failure && failure.code() == ActorError.ACTIVATION_LOST);
 

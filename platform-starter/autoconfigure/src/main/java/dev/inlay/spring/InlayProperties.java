@@ -35,8 +35,8 @@ import org.springframework.util.unit.DataSize;
  *     variable DAPR_INTERNAL_GRPC_PORT, then to 50002 if inlay.api.enabled or inlay.kubernetes.enabled is set,
  *     otherwise to 0.
  * @param hostAddress Address to register for calls from other instances; auto to detect the address of this host in its
- *     network. Defaults to the environment variable DAPR_HOST_IP, then to 127.0.0.1, which only applications on this
- *     machine can reach.
+ *     network. Defaults to the environment variable DAPR_HOST_IP, then to auto if inlay.cluster.store is set, otherwise
+ *     to 127.0.0.1, which only applications on this machine can reach.
  * @param api Settings of Dapr's HTTP and gRPC API, served for clients outside of the application.
  * @param kubernetes Settings of the connection to the control plane in Kubernetes.
  * @param maxBodySize Maximum size of a request or response body that is held in memory. Streamed bodies may be larger.
@@ -47,6 +47,7 @@ import org.springframework.util.unit.DataSize;
  * @param jsonMapper Mapper that writes state, events, calls and job data: application for the one with the spring.jackson
  *     settings, or standard for Inlay's own. If it is set, what the other has written is read as well. Defaults to
  *     application if the application has a mapper or a web stack of its own, otherwise to standard.
+ * @param cluster Settings of the cluster that several instances form through their database, without a control plane.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -72,7 +73,8 @@ public record InlayProperties(
         @DefaultValue("5s") Duration shutdownGrace,
         @DefaultValue("2s") Duration healthTimeout,
         @DefaultValue("0s") Duration shutdownDelay,
-        @Nullable Mapper jsonMapper) {
+        @Nullable Mapper jsonMapper,
+        @DefaultValue Cluster cluster) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -83,6 +85,58 @@ public record InlayProperties(
         APPLICATION,
         /** Inlay's own, see {@link dev.inlay.codec.JsonCodec#standard()}. */
         STANDARD
+    }
+
+    /** Properties without a cluster. */
+    public InlayProperties(
+            boolean enabled,
+            boolean isolated,
+            @Nullable String appId,
+            @Nullable String namespace,
+            List<String> resourcesPaths,
+            List<String> configPaths,
+            Map<String, Component> components,
+            State state,
+            Pubsub pubsub,
+            Invoke invoke,
+            Actors actors,
+            Outbox outbox,
+            Inbox inbox,
+            @Nullable NameResolution nameResolution,
+            @Nullable Integer internalGrpcPort,
+            @Nullable String hostAddress,
+            Api api,
+            Kubernetes kubernetes,
+            DataSize maxBodySize,
+            Duration shutdownGrace,
+            Duration healthTimeout,
+            Duration shutdownDelay,
+            @Nullable Mapper jsonMapper) {
+        this(
+                enabled,
+                isolated,
+                appId,
+                namespace,
+                resourcesPaths,
+                configPaths,
+                components,
+                state,
+                pubsub,
+                invoke,
+                actors,
+                outbox,
+                inbox,
+                nameResolution,
+                internalGrpcPort,
+                hostAddress,
+                api,
+                kubernetes,
+                maxBodySize,
+                shutdownGrace,
+                healthTimeout,
+                shutdownDelay,
+                jsonMapper,
+                new Cluster(null, Duration.ofSeconds(5), null, Map.of()));
     }
 
     /** Properties with the default JSON mapper. */
@@ -205,7 +259,8 @@ public record InlayProperties(
      * Settings of the state building block.
      *
      * @param defaultStore Name of the component that the StateClient bean uses. If no component with this name is
-     *     configured, the application's Redis connection is used if there is one, otherwise the embedded store.
+     *     configured, the database of inlay.cluster.store is used, then the application's Redis connection, otherwise the
+     *     embedded store.
      * @param embedded Whether to use the embedded store, an SQLite file, if no other store is configured. Defaults to
      *     true, but to false in Kubernetes, where the file would be lost with the pod.
      * @param path File of the embedded store. Defaults to a file for each app id in ~/.inlay/state.
@@ -279,9 +334,9 @@ public record InlayProperties(
      * Settings of actors.
      *
      * @param placementAddress Host and port of the placement service, several separated by commas. By default all actors are
-     *     in this process; in Kubernetes, the injector sets the address.
+     *     in this process, or in the cluster of inlay.cluster.store; in Kubernetes, the injector sets the address.
      * @param schedulerAddress Host and port of the scheduler, which keeps jobs and reminders, several separated by commas. By
-     *     default this process keeps them in the state store; in Kubernetes, the injector sets the address.
+     *     default this process keeps them in the state store, or the cluster of inlay.cluster.store in its database; in Kubernetes, the injector sets the address.
      * @param idleTimeout Time without calls after which an actor is released from memory, unless its class or type has another
      *     one.
      * @param drainTimeout Maximum time for calls in progress when actors move to another instance, unless their class or type
@@ -330,6 +385,32 @@ public record InlayProperties(
         /** Settings without a call timeout. */
         public ActorSettings(@Nullable Duration idleTimeout, @Nullable Duration drainTimeout) {
             this(idleTimeout, drainTimeout, null);
+        }
+    }
+
+    /**
+     * Settings of the cluster that several instances form through their database.
+     *
+     * @param store Database through which instances form a cluster: the application's postgresql or redis. It also becomes the
+     *     default for state, events and locks. No cluster by default.
+     * @param lease Time after which an instance that has become silent loses its actors to the others. At least 1s.
+     * @param sslBundle Name of the SSL bundle with which instances authenticate each other and encrypt their calls. By default, they
+     *     use keys from the database.
+     * @param metadata Settings of the cluster's component by name, such as tablePrefix, or a connection other than the
+     *     application's. The default components use that connection, too.
+     */
+    public record Cluster(
+            @Nullable Store store,
+            @DefaultValue("5s") Duration lease,
+            @Nullable String sslBundle,
+            @DefaultValue Map<String, String> metadata) {
+
+        /** The databases that can keep a cluster. */
+        public enum Store {
+            /** That of {@code spring.datasource} or {@code spring.r2dbc}. */
+            POSTGRESQL,
+            /** That of {@code spring.data.redis}. */
+            REDIS
         }
     }
 

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -53,6 +55,25 @@ final class ApplicationPostgres {
 
     /** @throws InvalidComponentException if the application has no PostgreSQL, or a setting that the component cannot honour */
     String connectionString() {
+        String found = findConnectionString();
+        if (found == null) {
+            throw new InvalidComponentException(
+                    "metadata field 'connectionString' is missing, and the application has no"
+                            + " PostgreSQL (expected: that field, spring.datasource.url as jdbc:postgresql://<host>/<database>, or"
+                            + " spring.r2dbc.url)");
+        }
+        return found;
+    }
+
+    /** The beginning of a JDBC URL of another kind, as {@code jdbc:mysql:}; null if there is none. The rest may contain a password. */
+    @Nullable String otherDatabase() {
+        Matcher scheme = Pattern.compile("jdbc:\\w+:")
+                .matcher(Objects.requireNonNullElse(ofJdbc("getJdbcUrl", "jdbc-url", "url"), ""));
+        return scheme.lookingAt() ? scheme.group() : null;
+    }
+
+    /** Null if the application has no PostgreSQL. */
+    @Nullable String findConnectionString() {
         String url = ofJdbc("getJdbcUrl", "jdbc-url", "url");
         if (url != null && url.startsWith(PostgresUrl.JDBC)) {
             Map<String, String> settings = new LinkedHashMap<>(map("spring.datasource.hikari.data-source-properties"));
@@ -62,14 +83,7 @@ final class ApplicationPostgres {
             return PostgresUrl.ofJdbc(url, settings);
         }
         ConnectionFactoryOptions options = r2dbcOptions();
-        String fromR2dbc = options == null ? null : PostgresUrl.ofR2dbc(options);
-        if (fromR2dbc == null) {
-            throw new InvalidComponentException(
-                    "metadata field 'connectionString' is missing, and the application has no"
-                            + " PostgreSQL (expected: that field, spring.datasource.url as jdbc:postgresql://<host>/<database>, or"
-                            + " spring.r2dbc.url)");
-        }
-        return fromR2dbc;
+        return options == null ? null : PostgresUrl.ofR2dbc(options);
     }
 
     private @Nullable String ofJdbc(String getter, String ofHikari, String name) {

@@ -10,11 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-/** Gives a PostgreSQL component a connection string if its metadata names no server. */
-record DefaultConnectionFactory(ComponentFactory factory, Supplier<String> connectionString)
+/**
+ * Gives a PostgreSQL component a connection string if its metadata names no server.
+ *
+ * @param database looks for the application's database once. An application without such a component is not searched: its connection
+ *     details may depend on the runtime, as for a password from a secret store.
+ */
+record DefaultConnectionFactory(ComponentFactory factory, Supplier<ApplicationPostgres> database)
         implements ComponentFactory {
+
+    static final List<String> SERVER_FIELDS = List.of("connectionString", "url", "host", "hostaddr");
 
     @Override
     public String type() {
@@ -28,17 +34,19 @@ record DefaultConnectionFactory(ComponentFactory factory, Supplier<String> conne
 
     @Override
     public List<MetadataField> fields() {
+        // Manifests are validated on the thread that creates the runtime, which unlike that of create may wait for
+        // beans.
+        database.get();
         return factory.fields();
     }
 
     @Override
     public Component create(ComponentContext context) {
-        if (Stream.of("connectionString", "host", "hostaddr")
-                .anyMatch(field -> context.metadata().find(field) != null)) {
+        if (SERVER_FIELDS.stream().anyMatch(field -> context.metadata().find(field) != null)) {
             return factory.create(context);
         }
         Map<String, String> values = new HashMap<>(context.metadata().asMap());
-        values.put("connectionString", connectionString.get());
+        values.put("connectionString", database.get().connectionString());
         return factory.create(new ComponentContext(
                 context.name(),
                 context.type(),

@@ -20,6 +20,7 @@ import io.github.resilience4j.retry.RetryRegistry;
 import io.github.resilience4j.timelimiter.TimeLimiterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.propagation.Propagator;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -35,7 +36,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the Inlay runtime, its clients and its lifecycle. Each bean backs
@@ -88,11 +88,18 @@ public class InlayAutoConfiguration {
             JsonCodec codec,
             ObjectProvider<ComponentFactory> factories,
             ObjectProvider<InlayRuntimeCustomizer> customizers,
-            Environment environment) {
+            ApplicationContext context) {
+        Environment environment = context.getEnvironment();
         PropertyNameValidator.validate(environment);
         RuntimePropertiesMapper mapper = new RuntimePropertiesMapper(properties, environment);
-        InlayRuntimes.Builder builder =
-                mapper.runtimeBuilder(app, factories.stream().toList()).codec(codec);
+        List<ComponentFactory> ownFactories = factories.stream().toList();
+        InlayRuntimes.Builder builder = mapper.runtimeBuilder(app, ownFactories).codec(codec);
+        InlayProperties.Cluster.Store store = mapper.clusterStore();
+        ClusterConfigurer cluster = store == null ? null : new ClusterConfigurer(store, properties, app, context);
+        if (cluster != null) {
+            // Before the customizers, so that its defaults precede those in the application's Redis.
+            cluster.configure(builder, ownFactories);
+        }
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         if (mapper.isEmbeddedStoreEnabled()) {
             builder.defaultComponent(mapper.embeddedStore(app));
@@ -111,6 +118,9 @@ public class InlayAutoConfiguration {
         String unusedState = UnusedStateCheck.warning(properties, environment, app);
         if (unusedState != null) {
             LOG.warn(unusedState);
+        }
+        if (cluster != null) {
+            cluster.unusedStateWarnings(runtime).forEach(LOG::warn);
         }
         return runtime;
     }
@@ -167,8 +177,7 @@ public class InlayAutoConfiguration {
                 application = paths.hideFrom(application);
             }
         }
-        boolean usesPlacement = !properties.isolated()
-                && StringUtils.hasText(properties.actors().placementAddress());
+        boolean usesPlacement = new RuntimePropertiesMapper(properties, context.getEnvironment()).sharesActors();
         return new ServingLifecycle(runtime, application, usesPlacement, context, properties.shutdownGrace());
     }
 }

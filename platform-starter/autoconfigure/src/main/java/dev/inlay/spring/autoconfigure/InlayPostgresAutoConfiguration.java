@@ -3,6 +3,7 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.InlayProperties.Cluster.Store;
 import java.util.List;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -11,10 +12,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for PostgreSQL components: one that names no server uses the application's database. That
- * database never becomes the default store by itself, since an application would lose its state by adding a library.
+ * database becomes the default store only with {@code inlay.cluster.store}, since an application would lose its state by adding a library.
  */
 @AutoConfiguration
 @ConditionalOnClass(name = InlayPostgresAutoConfiguration.STATE_FACTORY)
@@ -34,8 +36,10 @@ public class InlayPostgresAutoConfiguration {
 
     @Bean
     ComponentFactory inlayPostgresStateStoreFactory(ApplicationContext context, InlayProperties properties) {
-        if (properties.components().values().stream()
-                .anyMatch(each -> "state.postgresql".equalsIgnoreCase(each.type()))) {
+        boolean isDefault = !properties.isolated() && properties.cluster().store() == Store.POSTGRESQL;
+        if (isDefault
+                || properties.components().values().stream()
+                        .anyMatch(each -> "state.postgresql".equalsIgnoreCase(each.type()))) {
             // The store starts with the runtime, and these may be the only ones that have the right to create its
             // tables.
             SCHEMA_OWNERS.forEach(owner -> ApplicationPostgres.beansOfType(context, owner));
@@ -53,10 +57,16 @@ public class InlayPostgresAutoConfiguration {
         return withApplicationsDatabase(PACKAGE + "PostgresLockStoreFactory", context);
     }
 
+    @Bean
+    @ConditionalOnProperty("inlay.cluster.store")
+    ComponentFactory inlayPostgresClusterStoreFactory(ApplicationContext context) {
+        return withApplicationsDatabase(PACKAGE + "PostgresClusterStoreFactory", context);
+    }
+
     private static ComponentFactory withApplicationsDatabase(String factory, ApplicationContext context) {
         Class<?> type = ClassUtils.resolveClassName(factory, context.getClassLoader());
         return new DefaultConnectionFactory(
                 BeanUtils.instantiateClass(type, ComponentFactory.class),
-                new ApplicationPostgres(context)::connectionString);
+                SingletonSupplier.of(() -> new ApplicationPostgres(context)));
     }
 }

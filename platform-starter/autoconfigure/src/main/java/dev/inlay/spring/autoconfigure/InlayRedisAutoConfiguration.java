@@ -1,9 +1,11 @@
 package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.redis.RedisBrokerFactory;
+import dev.inlay.component.redis.RedisClusterStoreFactory;
 import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.component.redis.RedisLockStoreFactory;
 import dev.inlay.component.redis.RedisStateStoreFactory;
@@ -26,7 +28,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for Redis components, which use the {@link ClientResources} of the
- * application. If the application has a Redis connection, it also becomes the default state store and, in a cluster, the default
+ * application. If the application has a Redis connection, it also becomes the default state store and, in Kubernetes, the default
  * broker.
  */
 @AutoConfiguration(
@@ -61,6 +63,13 @@ public class InlayRedisAutoConfiguration {
     RedisLockStoreFactory inlayRedisLockStoreFactory(
             ObjectProvider<ClientResources> resources, ObjectProvider<RedisConnectionSettings> defaultConnection) {
         return RedisLockStoreFactory.sharing(resources.getIfUnique(), defaultConnection.getIfUnique());
+    }
+
+    @Bean
+    @ConditionalOnProperty("inlay.cluster.store")
+    ComponentFactory inlayRedisClusterStoreFactory(
+            ObjectProvider<ClientResources> resources, ObjectProvider<RedisConnectionSettings> defaultConnection) {
+        return RedisClusterStoreFactory.sharing(resources.getIfUnique(), defaultConnection.getIfUnique());
     }
 
     @Bean

@@ -6,6 +6,7 @@ import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.Manifests;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.lock.LockBlock;
 import dev.inlay.lock.internal.LazyLockStore;
@@ -13,6 +14,7 @@ import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.spring.InlayProperties;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,8 +78,10 @@ final class RuntimePropertiesMapper {
     InlayRuntimes.Builder runtimeBuilder(AppIdentity app, List<ComponentFactory> factories) {
         InlayRuntimes.Builder builder = InlayRuntimes.builder(runtimeOptions(app))
                 .defaultStore(properties.state().defaultStore())
-                .defaultNameResolver(nameResolver())
                 .defaultActorStore(properties.state().defaultStore());
+        if (hasNameResolver() || !isClusterMember()) {
+            builder.defaultNameResolver(nameResolver());
+        }
         properties.components().forEach((name, component) -> builder.component(manifest(name, component)));
         builder.factories(Stream.concat(Stream.of(new NoOpNameResolverFactory()), factories.stream())
                 .toList());
@@ -93,20 +97,54 @@ final class RuntimePropertiesMapper {
                     properties.state().metadata()));
             builder.defaultComponent(inMemory(DEFAULT_BROKER, "pubsub.in-memory", Map.of()));
             builder.defaultComponent(inMemory(LockBlock.DEFAULT_STORE, "lock.in-memory", Map.of()));
-        } else if (properties.state().path() != null
-                && !Boolean.FALSE.equals(properties.state().embedded())) {
+        } else if (hasStatePath()) {
             // The first default component wins, so an explicit path takes precedence over the application's Redis.
             builder.defaultComponent(embeddedStore(app));
         }
         return builder;
     }
 
-    /** In a cluster, instances that each do the work of the service themselves would disagree. */
+    /** Whether the properties ask for a certain file as the default store. */
+    boolean hasStatePath() {
+        return properties.state().path() != null
+                && !Boolean.FALSE.equals(properties.state().embedded());
+    }
+
+    /** The database of {@code inlay.cluster.store}; null if there is none, or if the application is isolated. */
+    InlayProperties.Cluster.@Nullable Store clusterStore() {
+        return properties.isolated() ? null : properties.cluster().store();
+    }
+
+    /** Whether instances find each other through their database. A control plane takes precedence. */
+    boolean isClusterMember() {
+        return clusterStore() != null
+                && !properties.kubernetes().enabled()
+                && !StringUtils.hasText(properties.actors().placementAddress())
+                && !StringUtils.hasText(properties.actors().schedulerAddress());
+    }
+
+    /** Whether an actor can be in another instance. */
+    boolean sharesActors() {
+        return isClusterMember()
+                || (!properties.isolated()
+                        && StringUtils.hasText(properties.actors().placementAddress()));
+    }
+
+    /** In Kubernetes, instances that each do the work of the service themselves would disagree. */
     private ServiceAddresses service(@Nullable String address) {
         if (StringUtils.hasText(address)) {
             return ServiceAddresses.parse(address);
         }
         return properties.kubernetes().enabled() ? ServiceAddresses.NONE : ServiceAddresses.LOCAL;
+    }
+
+    /** The components of the properties and of the manifest files. */
+    List<ComponentManifest> configuredComponents(AppIdentity app) {
+        List<ComponentManifest> all = new ArrayList<>(
+                ComponentManifest.allOf(Manifests.read(app, paths(properties.resourcesPaths()), List.of())
+                        .resources()));
+        properties.components().forEach((name, component) -> all.add(manifest(name, component)));
+        return all;
     }
 
     private static ComponentManifest manifest(String name, InlayProperties.Component component) {
@@ -150,8 +188,8 @@ final class RuntimePropertiesMapper {
                 : "No state store is configured, and applications in other pods cannot be called: this pod runs in a"
                         + " cluster, but the control plane has not configured it. Check that the pod has the"
                         + " annotations dapr.io/enabled: \"true\" and inlay.dev/runtime: embedded and that the injector is"
-                        + " running, then delete the pod to have it created again. To run without a control plane, configure"
-                        + " inlay.components." + store + ".type. " + embedded;
+                        + " running, then delete the pod to have it created again. To run without a control plane, set"
+                        + " inlay.cluster.store, or configure inlay.components." + store + ".type. " + embedded;
     }
 
     private static ComponentManifest inMemory(String name, String type, Map<String, String> metadata) {
@@ -267,7 +305,7 @@ final class RuntimePropertiesMapper {
 
     /**
      * Returns the address to register, or null to let the runtime determine it. The runtime also listens on this
-     * address, so by default no other machine can connect.
+     * address, so by default no other machine can connect. Members of a cluster authenticate each other.
      */
     private @Nullable String hostAddress() {
         String configured = properties.hostAddress();
@@ -275,7 +313,7 @@ final class RuntimePropertiesMapper {
             return configured.equals(DETECT_ADDRESS) ? null : configured;
         }
         boolean isSetByVariable = environment.getProperty("DAPR_HOST_IP") != null;
-        return isSetByVariable || properties.kubernetes().enabled() ? null : LOOPBACK;
+        return isSetByVariable || properties.kubernetes().enabled() || isClusterMember() ? null : LOOPBACK;
     }
 
     private int internalGrpcPort() {

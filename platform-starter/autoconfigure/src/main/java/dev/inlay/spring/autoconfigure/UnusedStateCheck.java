@@ -2,11 +2,13 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.RuntimeOptions;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Manifests;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.spring.InlayProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +19,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Finds the state that an application has stored beside a sidecar of {@code inlay run}, with its own app id and without
- * the manifests of the run. With these, the application does not see that state.
+ * Finds state that an application has stored, and no longer sees: because of the app id and the manifests of {@code inlay run},
+ * or because {@code inlay.cluster.store} has changed its default store.
  */
 final class UnusedStateCheck {
 
@@ -51,6 +53,30 @@ final class UnusedStateCheck {
                         + store + "'. To use it, make this file the connectionString of a state.sqlite of that name."
                         + " To keep the component without this warning, run with --sidecar=false"
                 : null;
+    }
+
+    /**
+     * Returns a warning for each former default store.
+     *
+     * @param store the default store of the cluster
+     * @param file the embedded store
+     * @param leavesRedis whether the default store would be the application's Redis, which is too large to be searched
+     */
+    static List<String> warningsOfCluster(ComponentManifest store, Path file, boolean leavesRedis) {
+        String cause = ", because inlay.cluster.store makes '" + store.name() + "' a new " + store.type() + ". ";
+        String component = "inlay.components." + store.name();
+        List<String> warnings = new ArrayList<>();
+        if (leavesRedis) {
+            warnings.add("Any state, jobs and reminders in the application's Redis are kept, but not used" + cause
+                    + "To use them, set " + component + ".type=state.redis. If there are none, end this warning by"
+                    + " configuring the new store: " + component + ".type=" + store.type() + " and " + component
+                    + ".version=" + store.version());
+        }
+        if (Files.exists(file)) {
+            warnings.add("Any state, jobs and reminders in " + file + " are kept, but not used" + cause
+                    + "Copy what you need (see docs/cluster.md), then move or delete the file to end this warning");
+        }
+        return warnings;
     }
 
     /** The app id without the variables of the run. */

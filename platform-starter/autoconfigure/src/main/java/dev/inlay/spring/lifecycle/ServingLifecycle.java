@@ -21,7 +21,7 @@ import org.springframework.core.Ordered;
  * {@link ApplicationReadyEvent}, so Spring Boot publishes the {@code ReadinessState} {@code ACCEPTING_TRAFFIC} only
  * after the runtime accepts calls.
  *
- * <p>With a placement service, it opens the port earlier, on {@link ApplicationStartedEvent}: only then are actors found, and an
+ * <p>With a placement service or in a cluster, it opens the port earlier, on {@link ApplicationStartedEvent}: only then are actors found, and an
  * {@code ApplicationRunner} may call one.
  */
 @InternalApi

@@ -1,0 +1,72 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.cluster.internal.ClusterKeys;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+
+/** The keys of {@code inlay.cluster.ssl-bundle}, which follow Spring Boot's reload of the bundle. Thread-safe. */
+final class BundleKeys implements ClusterKeys {
+
+    private final String name;
+    private volatile KeyManager[] keys;
+    private volatile TrustManager[] trusted;
+
+    private BundleKeys(String name, SslBundle bundle) {
+        this.name = name;
+        this.keys = bundle.getManagers().getKeyManagers();
+        this.trusted = bundle.getManagers().getTrustManagers();
+    }
+
+    /** @throws InvalidConfigurationPropertyValueException if there is no such bundle, or if it is incomplete */
+    static BundleKeys of(String name, @Nullable SslBundles bundles) {
+        if (bundles == null || !bundles.getBundleNames().contains(name)) {
+            throw invalid(
+                    name,
+                    "There is no SSL bundle with this name. Define it under spring.ssl.bundle, or remove the property to use"
+                            + " keys from the database.");
+        }
+        BundleKeys keys = new BundleKeys(name, complete(name, bundles.getBundle(name)));
+        bundles.addBundleUpdateHandler(name, keys::update);
+        return keys;
+    }
+
+    /** Without a trust store, anyone with a certificate of a public authority would be trusted. */
+    private static SslBundle complete(String name, SslBundle bundle) {
+        if (bundle.getStores().getKeyStore() == null || bundle.getStores().getTrustStore() == null) {
+            throw invalid(
+                    name,
+                    "Instances authenticate each other, so the bundle needs a keystore with the key of this instance and a"
+                            + " truststore with the authority of all instances.");
+        }
+        return bundle;
+    }
+
+    private static InvalidConfigurationPropertyValueException invalid(String name, String reason) {
+        return new InvalidConfigurationPropertyValueException("inlay.cluster.ssl-bundle", name, reason);
+    }
+
+    private void update(SslBundle bundle) {
+        KeyManager[] newKeys = complete(name, bundle).getManagers().getKeyManagers();
+        trusted = bundle.getManagers().getTrustManagers();
+        keys = newKeys;
+    }
+
+    @Override
+    public KeyManager[] keyManagers() {
+        return keys.clone();
+    }
+
+    @Override
+    public TrustManager[] trustManagers() {
+        return trusted.clone();
+    }
+
+    @Override
+    public String describe() {
+        return "the SSL bundle '" + name + "'";
+    }
+}

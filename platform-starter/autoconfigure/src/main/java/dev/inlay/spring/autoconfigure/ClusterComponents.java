@@ -1,0 +1,79 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ResourceSource;
+import dev.inlay.lock.LockBlock;
+import dev.inlay.lock.internal.LazyLockStore;
+import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.InlayProperties.Cluster.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The components that {@code inlay.cluster.store} puts into its database. */
+record ClusterComponents(Store store, InlayProperties properties) {
+
+    /** Not a name that an application is likely to have given to a component of its own. */
+    private static final String NAME = "inlay-cluster";
+
+    private static final ResourceSource SOURCE = ResourceSource.of("inlay.cluster.store");
+
+    /** Instances that start together wait for the one that creates the tables. */
+    private static final Duration INIT_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The value of the property, and the last part of each type. */
+    String database() {
+        return store.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The one with the members, keys and jobs. */
+    ComponentManifest cluster() {
+        return manifest(NAME, "cluster", "v1", metadata(4));
+    }
+
+    List<ComponentManifest> defaults() {
+        return List.of(stateStore(), broker(), lockStore());
+    }
+
+    ComponentManifest stateStore() {
+        Map<String, String> metadata = metadata(4);
+        // State is in Dapr's tables and keys, whose prefixes mean something else.
+        metadata.remove("tablePrefix");
+        metadata.remove("keyPrefix");
+        metadata.putAll(properties.state().metadata());
+        return manifest(properties.state().defaultStore(), "state", store == Store.POSTGRESQL ? "v2" : "v1", metadata);
+    }
+
+    private ComponentManifest broker() {
+        Map<String, String> metadata = metadata(3);
+        metadata.remove("keyPrefix");
+        return manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub", "v1", metadata);
+    }
+
+    private ComponentManifest lockStore() {
+        Map<String, String> metadata = metadata(2);
+        metadata.remove("keyPrefix");
+        if (store == Store.REDIS) {
+            metadata.put(LazyLockStore.FIELD, "true");
+        }
+        return manifest(LockBlock.DEFAULT_STORE, "lock", "v1", metadata);
+    }
+
+    /** PostgreSQL accepts 100 connections by default, and each instance has four pools besides that of the application. */
+    private Map<String, String> metadata(int maxConnections) {
+        Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        if (store == Store.POSTGRESQL) {
+            metadata.put("maxConns", Integer.toString(maxConnections));
+            metadata.put("connectionMaxIdleTime", "30s");
+        }
+        metadata.putAll(properties.cluster().metadata());
+        return metadata;
+    }
+
+    private ComponentManifest manifest(String name, String category, String version, Map<String, String> metadata) {
+        return ComponentManifest.of(name, category + "." + database(), version, metadata, SOURCE)
+                .withInitTimeout(INIT_TIMEOUT);
+    }
+}

@@ -1,0 +1,173 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ComponentMetadata;
+import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.MetadataItem;
+import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.InlayProperties.Cluster.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.StringUtils;
+
+/** Applies {@code inlay.cluster} to the runtime, and refuses settings with which instances could not work together. */
+final class ClusterConfigurer {
+
+    /** A shorter lease would end in an ordinary pause of the garbage collector or the database. */
+    private static final Duration MIN_LEASE = Duration.ofSeconds(1);
+
+    private static final Set<String> LOCAL_STORES = Set.of("state.sqlite", "state.in-memory");
+
+    private final InlayProperties properties;
+    private final AppIdentity app;
+    private final ApplicationContext context;
+    private final RuntimePropertiesMapper mapper;
+    private final ClusterComponents components;
+    private final List<ComponentManifest> configured;
+
+    ClusterConfigurer(Store store, InlayProperties properties, AppIdentity app, ApplicationContext context) {
+        this.properties = properties;
+        this.app = app;
+        this.context = context;
+        this.mapper = new RuntimePropertiesMapper(properties, context.getEnvironment());
+        this.components = new ClusterComponents(store, properties);
+        this.configured = mapper.configuredComponents(app);
+    }
+
+    /**
+     * @param factories those that are beans
+     * @throws InvalidConfigurationPropertyValueException with cause and cure
+     */
+    void configure(InlayRuntimes.Builder builder, List<ComponentFactory> factories) {
+        InlayProperties.Cluster settings = properties.cluster();
+        if (settings.lease().compareTo(MIN_LEASE) < 0) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "inlay.cluster.lease",
+                    settings.lease().toMillis() + "ms",
+                    "The lease must be at least 1s, or instances would lose their actors in short pauses. A number without a"
+                            + " unit counts milliseconds.");
+        }
+        ComponentManifest cluster = components.cluster();
+        boolean hasLibrary =
+                factories.stream().anyMatch(factory -> factory.type().equals(cluster.type()));
+        if (components.store() == Store.POSTGRESQL) {
+            checkPostgres(hasLibrary);
+        } else {
+            checkRedis(hasLibrary);
+        }
+        if (mapper.isClusterMember()) {
+            checkActorStore();
+        }
+        String bundle = settings.sslBundle();
+        BundleKeys keys = StringUtils.hasText(bundle)
+                ? BundleKeys.of(
+                        bundle, context.getBeanProvider(SslBundles.class).getIfAvailable())
+                : null;
+        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys));
+        components.defaults().forEach(builder::defaultComponent);
+    }
+
+    private void checkPostgres(boolean hasLibrary) {
+        if (!hasLibrary) {
+            throw invalid(
+                    "The components for PostgreSQL are missing. Add the dependency dev.inlay:inlay-component-postgres.");
+        }
+        if (DefaultConnectionFactory.SERVER_FIELDS.stream().anyMatch(this::hasField)) {
+            return;
+        }
+        ApplicationPostgres database = new ApplicationPostgres(context);
+        String own = "inlay.cluster.metadata.connectionString as postgres://<user>:<password>@<host>/<database>.";
+        try {
+            if (database.findConnectionString() != null) {
+                return;
+            }
+        } catch (InvalidComponentException e) {
+            throw invalid("The cluster cannot use the application's database: " + e.getMessage() + ". Set " + own);
+        }
+        String other = database.otherDatabase();
+        throw invalid(
+                other == null
+                        ? "The application has no PostgreSQL. Set spring.datasource.url as jdbc:postgresql://<host>/<database>,"
+                                + " or spring.r2dbc.url, or " + own
+                        : "The URL of the application's database begins with '" + other + "', not with "
+                                + PostgresUrl.JDBC + ". Use redis, or name a PostgreSQL in " + own);
+    }
+
+    private void checkRedis(boolean hasLibrary) {
+        if (!hasLibrary) {
+            throw invalid("The client for Redis is missing. Add the dependency io.lettuce:lettuce-core.");
+        }
+        if (!hasField("redisHost") && !hasRedis()) {
+            throw invalid(
+                    "The application has no Redis. Set spring.data.redis.host, or inlay.cluster.metadata.redisHost as"
+                            + " <host>:<port>.");
+        }
+    }
+
+    private boolean hasField(String name) {
+        return properties.cluster().metadata().keySet().stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    private boolean hasRedis() {
+        return context.containsBean("inlayRedisClusterStoreFactory")
+                && context.getBeanProvider(RedisConnectionSettings.class).getIfUnique() != null;
+    }
+
+    /** An actor that moves to another instance would not find its state there. */
+    private void checkActorStore() {
+        String name = properties.state().defaultStore();
+        ComponentManifest store = configured.stream()
+                .filter(ClusterConfigurer::isActorStore)
+                .findFirst()
+                .or(() -> configured.stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst())
+                .orElse(null);
+        if (store == null && mapper.hasStatePath()) {
+            throw invalid(
+                    "inlay.state.path keeps the state of actors in a local file, which other instances cannot use. Remove"
+                            + " that property to keep state in the database of the cluster; the file's content is not copied.");
+        }
+        if (store != null && LOCAL_STORES.contains(store.type().toLowerCase(Locale.ROOT))) {
+            throw invalid("The store for actors, '" + store.name() + "', is a " + store.type()
+                    + ", which other instances cannot use. Remove that component or make it a state."
+                    + components.database() + "; its content is not copied.");
+        }
+    }
+
+    private static boolean isActorStore(ComponentManifest component) {
+        return component.metadata().stream()
+                .anyMatch(item -> item instanceof MetadataItem.Value field
+                        && field.name().equalsIgnoreCase("actorStateStore")
+                        && ComponentMetadata.isTrue(field.value()));
+    }
+
+    private InvalidConfigurationPropertyValueException invalid(String reason) {
+        return new InvalidConfigurationPropertyValueException("inlay.cluster.store", components.database(), reason);
+    }
+
+    /** Names the stores that were the default before the cluster's took their place. */
+    List<String> unusedStateWarnings(InlayRuntime runtime) {
+        ComponentManifest store = components.stateStore();
+        boolean isDefaultUsed =
+                configured.stream().noneMatch(each -> each.name().equals(store.name()))
+                        && runtime.components().stream()
+                                .anyMatch(status -> status.displayName().equals(store.displayName()));
+        if (!isDefaultUsed) {
+            return List.of();
+        }
+        boolean leavesRedis = hasRedis() && (components.store() != Store.REDIS || hasField("redisHost"));
+        return UnusedStateCheck.warningsOfCluster(store, mapper.stateFile(app.appId()), leavesRedis);
+    }
+}

@@ -1,0 +1,313 @@
+package dev.inlay.cluster.internal;
+
+import static dev.inlay.cluster.internal.SimulatedInstance.APP;
+import static dev.inlay.cluster.internal.SimulatedInstance.TYPE;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.ActorLocation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Members of a cluster in virtual time. Each call of an actor checks that no other instance runs it, so the fence is never needed here.
+ * {@code -Dinlay.cluster.minutes} and {@code -Dinlay.cluster.seed} give other runs.
+ */
+class ClusterSimulationTests {
+
+    private static final long SEED = Long.getLong("inlay.cluster.seed", 1);
+    private static final Duration STEP = ofMillis(50);
+
+    private final Random random = new Random(SEED);
+    private final SimulatedClock clock = new SimulatedClock();
+    private final SimulatedDatabase database = new SimulatedDatabase(clock, random);
+    private final List<SimulatedInstance> instances = new ArrayList<>();
+
+    private Supplier<Duration> drainTime = () -> ofMillis(random.nextInt(20) == 0 ? 3000 : random.nextInt(50));
+    private int actors = 60;
+    private int started;
+    private int answered;
+    private int refused;
+
+    @Test
+    void noActorRunsTwiceWhileInstancesCrashPauseAndLoseTheDatabase() {
+        withFaults(5, Duration.ofMinutes(Long.getLong("inlay.cluster.minutes", 30)));
+    }
+
+    @Test
+    @Tag("slow")
+    void theSameHoldsForTwoHundredInstances() {
+        actors = 1000;
+        withFaults(200, ofSeconds(90));
+    }
+
+    @Test
+    void theActorsOfADeadInstanceAnswerAgainWithinEightSeconds() {
+        startSettled(3);
+        for (int i = 0; i < 20; i++) {
+            run(ofMillis(random.nextInt(1000)));
+            any().process.kill();
+
+            assertThat(timeUntilAllAnswer()).isBetween(ofSeconds(4), ofSeconds(8));
+            startSettled(1);
+        }
+    }
+
+    @Test
+    void aRollingRestartSendsNoCallToAClosedPortAndEvictsNobody() {
+        startSettled(3);
+        for (int i = 0; i < 30; i++) {
+            SimulatedInstance old = instances.get(0);
+            start();
+            run(ofMillis(500 + random.nextInt(2000)));
+            old.stop();
+            while (!old.process.isKilled()) {
+                run(STEP);
+            }
+        }
+
+        assertThat(refused).isZero();
+        assertThat(database.evictions).isZero();
+        assertThat(database.size()).isEqualTo(3);
+    }
+
+    @Test
+    void aLongCallHoldsUpOnlyItsOwnActor() {
+        startSettled(2);
+        int[] drains = {0};
+        drainTime = () -> drains[0]++ == 0 ? ofSeconds(30) : ofMillis(1);
+
+        any().stop();
+        run(ofSeconds(3));
+
+        assertThat(unanswered()).isOne();
+        assertThat(timeUntilAllAnswer()).isGreaterThan(ofSeconds(25));
+    }
+
+    @Test
+    void anOutageOfTheDatabaseEvictsNobodyAndNamesAreStillResolved() {
+        startSettled(5);
+
+        database.stop(ofSeconds(20));
+        run(ofSeconds(19));
+
+        assertThat(unanswered()).isEqualTo(actors);
+        assertThat(resolve(any())).hasSize(5);
+        assertThat(any().member.status().hasLease()).isFalse();
+        assertThat(any().member.status().problem()).isEqualTo("connection refused");
+        assertThat(timeUntilAllAnswer()).isLessThan(ofSeconds(3));
+        run(ofSeconds(10));
+        assertThat(database.evictions).isZero();
+        assertThat(any().member.status().problem()).isNull();
+    }
+
+    @Test
+    void aSuspendedInstanceRunsNoActorAfterItsLeaseEvenBeforeItsTimersFire() {
+        startSettled(2);
+        SimulatedInstance suspended = any();
+
+        suspended.process.suspend(ofSeconds(20));
+        run(ofSeconds(5));
+
+        assertThat(ids()).allMatch(id -> suspended.placement.find(TYPE, id) == null);
+    }
+
+    @Test
+    void membersReturnWhenTheDatabaseHasLostTheList() {
+        startSettled(4);
+
+        database.loseEverything();
+        clock.advance(ofSeconds(4));
+
+        assertThat(unanswered()).isZero();
+        assertThat(resolve(any())).hasSize(4);
+    }
+
+    @Test
+    void anInstanceThatCouldNotBeReachedIsAvoidedForAWhile() {
+        startSettled(2);
+        SimulatedInstance caller = instances.get(0);
+
+        caller.member.nameResolver().forget(APP.appId(), instances.get(1).address);
+
+        assertThat(resolve(caller)).containsExactly(caller.address);
+        run(ofSeconds(5));
+        assertThat(resolve(caller)).hasSize(2);
+    }
+
+    @Test
+    void twoInstancesWithOneAddressAreReportedButARestartAtTheSameAddressIsNot() {
+        startSettled(1);
+        SimulatedInstance first = any();
+        first.process.kill();
+        SimulatedInstance second = start(first.address);
+        for (int i = 0; i < 100; i++) {
+            clock.advance(ofMillis(100));
+            assertThat(second.member.status().problem()).isNull();
+        }
+        assertThat(unanswered()).isZero();
+
+        SimulatedInstance third = start(first.address);
+        clock.advance(ofSeconds(3));
+
+        assertThat(List.of(second, third))
+                .allSatisfy(each -> assertThat(each.member.status().problem()).contains("inlay.host-address"));
+    }
+
+    /** The figures of docs/cluster.md. */
+    @Test
+    void anInstanceSendsOneStatementASecondAndReadsTheListOnlyWhenItChanges() {
+        startSettled(20);
+        database.statements = 0;
+        database.rowsRead = 0;
+
+        clock.advance(ofSeconds(100));
+
+        assertThat(database.statements).isBetween(1980L, 2020L);
+        assertThat(database.rowsRead).isZero();
+
+        database.statements = 0;
+        any().process.kill();
+        start();
+        clock.advance(ofSeconds(5));
+
+        assertThat(database.statements / 5).as("while a change waits for a dead member").isBetween(100L, 250L);
+    }
+
+    private void withFaults(int size, Duration duration) {
+        startSettled(size);
+        long end = clock.nanos() + duration.toNanos();
+        while (clock.nanos() < end) {
+            injectFault(size);
+            run(ofMillis(random.nextInt(random.nextInt(4) == 0 ? 20_000 : 1500)));
+        }
+        run(ofSeconds(25));
+
+        assertThat(timeUntilAllAnswer()).as("seed %d", SEED).isLessThan(ofSeconds(10));
+        assertThat(database.size()).isEqualTo(instances.size());
+        assertThat(instances).allSatisfy(each -> assertThat(resolve(each)).hasSameSizeAs(instances));
+        assertThat(database.evictions).isPositive();
+        assertThat(answered).isGreaterThan((int) duration.toSeconds() * 20);
+    }
+
+    private void injectFault(int size) {
+        Duration duration = ofMillis(random.nextInt(12_000));
+        if (instances.size() < size && random.nextBoolean() || instances.size() < 3) {
+            start();
+            return;
+        }
+        SimulatedInstance victim = any();
+        switch (random.nextInt(12)) {
+            case 0, 1 -> victim.process.kill();
+            case 2, 3 -> victim.process.suspend(duration);
+            case 4 -> victim.connection.cut(duration);
+            case 5, 6 -> victim.connection.disturb(duration);
+            case 7 -> database.stop(duration);
+            default -> {
+                if (victim.isPortOpen && !victim.isStopping) {
+                    victim.isStopping = true;
+                    victim.process.schedule(victim::stop);
+                }
+            }
+        }
+    }
+
+    private SimulatedInstance start() {
+        return start(new PeerAddress("10.0.0.1", 1000 + started));
+    }
+
+    private SimulatedInstance start(PeerAddress address) {
+        SimulatedInstance instance = new SimulatedInstance(
+                "member-" + started++,
+                address,
+                clock.new Process(random.nextLong() / 4),
+                database,
+                () -> drainTime.get());
+        instances.add(instance);
+        instance.start();
+        return instance;
+    }
+
+    private void startSettled(int count) {
+        for (int i = 0; i < count; i++) {
+            start();
+            run(ofMillis(10));
+        }
+        run(ofSeconds(10));
+        assertThat(unanswered()).isZero();
+    }
+
+    private SimulatedInstance any() {
+        return instances.get(random.nextInt(instances.size()));
+    }
+
+    private void run(Duration duration) {
+        for (Duration left = duration; left.compareTo(Duration.ZERO) > 0; left = left.minus(STEP)) {
+            clock.advance(left.compareTo(STEP) < 0 ? left : STEP);
+            instances.removeIf(instance -> instance.process.isKilled());
+            for (int i = 0; i < actors / 6 && !instances.isEmpty(); i++) {
+                call(any(), "actor-" + random.nextInt(actors));
+            }
+            if (!instances.isEmpty()) {
+                resolve(any()).forEach(this::connect);
+            }
+        }
+    }
+
+    private Duration timeUntilAllAnswer() {
+        long start = clock.nanos();
+        do {
+            run(STEP);
+        } while (unanswered() > 0 && clock.nanos() - start < ofSeconds(60).toNanos());
+        return Duration.ofNanos(clock.nanos() - start);
+    }
+
+    private List<String> ids() {
+        return IntStream.range(0, actors).mapToObj(i -> "actor-" + i).toList();
+    }
+
+    private long unanswered() {
+        instances.removeIf(instance -> instance.process.isKilled());
+        return ids().stream().filter(id -> !call(any(), id)).count();
+    }
+
+    private static List<PeerAddress> resolve(SimulatedInstance caller) {
+        return caller.member.nameResolver().resolve(APP.appId(), "").block();
+    }
+
+    /** Null if nobody listens there. */
+    private SimulatedInstance connect(PeerAddress address) {
+        for (SimulatedInstance instance : instances) {
+            if (instance.address.equals(address) && instance.isPortOpen) {
+                return instance;
+            }
+        }
+        refused++;
+        return null;
+    }
+
+    private boolean call(SimulatedInstance caller, String id) {
+        ActorLocation location = caller.process.isRunning() ? caller.placement.find(TYPE, id) : null;
+        SimulatedInstance host = location == null ? null : location.isLocal() ? caller : connect(location.address());
+        ActorLocation there = host == null || !host.process.isRunning() ? null : host.placement.find(TYPE, id);
+        if (there == null || !there.isLocal() || !host.activate(id)) {
+            return false;
+        }
+        for (SimulatedInstance other : instances) {
+            if (!other.equals(host) && other.runs(id)) {
+                throw new AssertionError("%s runs at %s and %s after %d ms with seed %d"
+                        .formatted(id, host.address, other.address, clock.nanos() / 1_000_000, SEED));
+            }
+        }
+        answered++;
+        return true;
+    }
+}

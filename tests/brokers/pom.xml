@@ -28,6 +28,20 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For the order of the build: the tests of a cluster run its jar. -->
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-order-service</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The application with an outbox. -->
     <dependency>
       <groupId>dev.inlay</groupId>

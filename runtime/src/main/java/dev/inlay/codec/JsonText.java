@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.inlay.annotation.InternalApi;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,22 +126,25 @@ public final class JsonText {
 
     /** An object with these fields, whose values are JSON already. */
     public static byte[] object(Map<String, byte[]> fields) {
-        List<byte[]> names = new ArrayList<>(fields.size());
-        int length = 1 + Math.max(1, 2 * fields.size());
+        byte[][] parts = new byte[2 * fields.size()][];
+        int count = 0;
+        int length = 1 + Math.max(1, parts.length);
         for (Map.Entry<String, byte[]> field : fields.entrySet()) {
             byte[] name = string(field.getKey());
-            names.add(name);
+            parts[count++] = name;
+            parts[count++] = field.getValue();
             length += name.length + field.getValue().length;
         }
-        ByteBuffer json = ByteBuffer.allocate(length).put((byte) '{');
-        int index = 0;
-        for (byte[] value : fields.values()) {
-            if (index > 0) {
-                json.put((byte) ',');
-            }
-            json.put(names.get(index++)).put((byte) ':').put(value);
+        byte[] json = new byte[length];
+        int end = 0;
+        for (int i = 0; i < count; i++) {
+            json[end++] = (byte) (i % 2 == 0 ? ',' : ':');
+            System.arraycopy(parts[i], 0, json, end, parts[i].length);
+            end += parts[i].length;
         }
-        return json.put((byte) '}').array();
+        json[0] = '{';
+        json[length - 1] = '}';
+        return json;
     }
 
     /** A list of these elements, which are JSON already. */

@@ -140,9 +140,10 @@ public final class MessageHeaders {
 
         private Builder(MessageHeaders start) {
             size = start.names.length;
-            names = Arrays.copyOf(start.names, size + 4);
-            hashes = Arrays.copyOf(start.hashes, size + 4);
-            values = new ArrayList<>(size + 4);
+            int room = Math.max(USUAL_SIZE, size + 4);
+            names = Arrays.copyOf(start.names, room);
+            hashes = Arrays.copyOf(start.hashes, room);
+            values = new ArrayList<>(room);
             values.addAll(start.values);
         }
 
@@ -172,20 +173,26 @@ public final class MessageHeaders {
 
         /** Replaces all values of a header. */
         public Builder set(String name, String value) {
-            remove(name);
-            return add(name, value);
+            int hash = hash(name);
+            remove(name, hash);
+            append(name, hash, List.of(value));
+            return this;
         }
 
         /** Removes a header. */
         public Builder remove(String name) {
-            int index = indexOf(names, hashes, size, name, hash(name));
+            remove(name, hash(name));
+            return this;
+        }
+
+        private void remove(String name, int hash) {
+            int index = indexOf(names, hashes, size, name, hash);
             if (index >= 0) {
                 values.remove(index);
                 size--;
                 System.arraycopy(names, index + 1, names, index, size - index);
                 System.arraycopy(hashes, index + 1, hashes, index, size - index);
             }
-            return this;
         }
 
         public MessageHeaders build() {

@@ -179,7 +179,9 @@ class ClusterSimulationTests {
         start();
         clock.advance(ofSeconds(5));
 
-        assertThat(database.statements / 5).as("while a change waits for a dead member").isBetween(100L, 250L);
+        assertThat(database.statements / 5)
+                .as("while a change waits for a dead member")
+                .isBetween(100L, 250L);
     }
 
     private void withFaults(int size, Duration duration) {

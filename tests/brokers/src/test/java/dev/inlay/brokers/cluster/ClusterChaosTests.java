@@ -91,7 +91,9 @@ class ClusterChaosTests {
         Path data = Files.createDirectory(folder.resolve("data"));
         launcher = () -> EmbeddedRedis.start(databasePort, "dir " + data, "appendonly yes", "appendfsync always");
         properties = port -> List.of(
-                "--spring.data.redis.host=127.0.0.1", "--spring.data.redis.port=" + port, "--inlay.cluster.store=redis");
+                "--spring.data.redis.host=127.0.0.1",
+                "--spring.data.redis.port=" + port,
+                "--inlay.cluster.store=redis");
         runFaults("Redis");
     }
 
@@ -197,8 +199,7 @@ class ClusterChaosTests {
 
     private Duration awaitTakeover(OrderService victim, Instant from) {
         load.remove(victim);
-        load.awaitActors(
-                running.stream().filter(other -> !other.equals(victim)).toList());
+        load.awaitActors(running.stream().filter(other -> !other.equals(victim)).toList());
         return Duration.between(from, Instant.now());
     }
 
@@ -233,10 +234,9 @@ class ClusterChaosTests {
                 .map(words -> words[0])
                 .toList();
         assertThat(scheduled).hasSizeGreaterThan(50);
-        await().atMost(OrderLoad.PATIENCE)
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(
-                        () -> assertThat(runs().stream().map(Run::job).toList()).containsAll(scheduled));
+        await().atMost(OrderLoad.PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
+                        runs().stream().map(Run::job).toList())
+                .containsAll(scheduled));
 
         Map<String, List<Run>> byJob = runs().stream().collect(Collectors.groupingBy(Run::job));
         byJob.remove(ObservedJobs.PERIODIC);
@@ -252,11 +252,13 @@ class ClusterChaosTests {
                 .map(Run::at)
                 .sorted()
                 .toList();
-        long seconds = Duration.between(times.get(0), times.get(times.size() - 1)).toSeconds();
+        long seconds =
+                Duration.between(times.get(0), times.get(times.size() - 1)).toSeconds();
 
         // The first may have been late.
         assertThat((long) times.size()).isBetween(seconds / 4, seconds + 3);
-        assertThat(times.get(times.size() - 1)).isAfter(losses.get(losses.size() - 1).from());
+        assertThat(times.get(times.size() - 1))
+                .isAfter(losses.get(losses.size() - 1).from());
     }
 
     private boolean wasLost(Run run) {

@@ -55,7 +55,10 @@ final class OrderService implements AutoCloseable {
                 Stream<Path> files = Files.walk(jar.getPath("BOOT-INF"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 try (InputStream content = Files.newInputStream(file)) {
-                    copy(content, application.resolve(file.subpath(1, file.getNameCount()).toString()));
+                    copy(
+                            content,
+                            application.resolve(
+                                    file.subpath(1, file.getNameCount()).toString()));
                 }
             }
         }
@@ -75,7 +78,10 @@ final class OrderService implements AutoCloseable {
     }
 
     void signal(String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("kill", "-" + name, Long.toString(process.handle().pid()))
+        assertThat(new ProcessBuilder(
+                                "kill",
+                                "-" + name,
+                                Long.toString(process.handle().pid()))
                         .inheritIO()
                         .start()
                         .waitFor())

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-outbox-tests</artifactId>
   <name>Inlay :: tests :: outbox</name>
-  <description>The outbox and the inbox in applications with JPA and R2DBC, on Spring Boot 3.5 or with -Pboot4 on Spring Boot 4</description>
+  <description>The outbox, the inbox and state in the transactions of applications with JPA and R2DBC, on Spring Boot 3.5 or with -Pboot4 on Spring Boot 4</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,16 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-r2dbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-keyvalue</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-postgres</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -11,6 +11,7 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.MetadataField;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.RawPublishClient;
+import dev.inlay.state.internal.TransactionalClients;
 import dev.inlay.telemetry.ComponentObservation;
 import java.util.List;
 import java.util.Map;
@@ -66,22 +67,31 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
             ValueCipher.announce(store.context());
         }
         Outbox outbox = new Outbox(context);
-        RawStateClient raw = StateClients.raw(context, defaultStore, outbox);
+        StoreClient raw = StateClients.raw(context, defaultStore, outbox);
         EncryptionMigration migration = new EncryptionMigration(context.components());
         // Not BlockInstance.reload: a changed store takes the place of the old one later, when it is ready.
         context.components().onChange(() -> {
             outbox.reload();
             migration.reload();
         });
-        return new Instance(StateClients.of(raw, context.json()), raw, outbox, migration);
+        TransactionalClients.Factory transactional = ofCaller -> {
+            RawStateClient joining = new TransactionalStoreClient(raw, ofCaller);
+            return new TransactionalClients(StateClients.of(joining, context.json()), joining);
+        };
+        return new Instance(StateClients.of(raw, context.json()), raw, transactional, outbox, migration);
     }
 
-    private record Instance(StateClient typed, RawStateClient raw, Outbox outbox, EncryptionMigration migration)
+    private record Instance(
+            StateClient typed,
+            RawStateClient raw,
+            TransactionalClients.Factory transactional,
+            Outbox outbox,
+            EncryptionMigration migration)
             implements BlockInstance<NoSettings> {
 
         @Override
         public List<Object> clients() {
-            return List.of(typed, raw);
+            return List.of(typed, raw, transactional);
         }
 
         @Override

@@ -17,7 +17,7 @@ public final class StateClients {
 
     private final ComponentClient<StateStore> stores;
     private final @Nullable Outbox outbox;
-    private final Map<String, RawStateClient> clients = new ConcurrentHashMap<>();
+    private final Map<String, StoreClient> clients = new ConcurrentHashMap<>();
 
     private StateClients(ComponentClient<StateStore> stores, @Nullable Outbox outbox) {
         this.stores = stores;
@@ -55,19 +55,19 @@ public final class StateClients {
     }
 
     /** Creates a client for bytes whose transactions publish events if the store has an outbox. */
-    static RawStateClient raw(BlockContext context, String defaultStore, Outbox outbox) {
+    static StoreClient raw(BlockContext context, String defaultStore, Outbox outbox) {
         return new StateClients(
                         StoreClient.stores(context.components(), context.policies(), context.telemetry()), outbox)
                 .client(defaultStore);
     }
 
     /** Caches clients of existing stores only, because callers could fill the memory with other names. */
-    private RawStateClient client(String name) {
-        RawStateClient client = clients.get(name);
+    private StoreClient client(String name) {
+        StoreClient client = clients.get(name);
         if (client != null) {
             return client;
         }
-        RawStateClient created = new StoreClient(stores, this::client, outbox, name);
+        StoreClient created = new StoreClient(stores, this::client, outbox, name);
         return stores.has(name) ? clients.computeIfAbsent(name, any -> created) : created;
     }
 }

@@ -11,6 +11,8 @@ import dev.inlay.error.StateError;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
+import dev.inlay.state.internal.JoinableStore;
+import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.telemetry.Telemetry;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -100,7 +103,10 @@ final class StoreClient implements RawStateClient {
     private final Function<String, RawStateClient> siblings;
     private final @Nullable Outbox outbox;
     private final String name;
-    private final ComponentSettings<StoreSettings> settings = new ComponentSettings<>(StoreSettings::of);
+    private final ComponentSettings<StoreSettings> settings;
+
+    /** Those of the caller, if this client is for one call in them. */
+    private final List<SqlTransaction> transactions;
 
     /** @param outbox publishes the events of transactions; null if there is nothing to do it */
     StoreClient(
@@ -112,6 +118,22 @@ final class StoreClient implements RawStateClient {
         this.siblings = siblings;
         this.outbox = outbox;
         this.name = name;
+        this.settings = new ComponentSettings<>(StoreSettings::of);
+        this.transactions = List.of();
+    }
+
+    private StoreClient(StoreClient plain, List<SqlTransaction> transactions) {
+        this.stores = plain.stores;
+        this.siblings = plain.siblings;
+        this.outbox = plain.outbox;
+        this.name = plain.name;
+        this.settings = plain.settings;
+        this.transactions = transactions;
+    }
+
+    /** This client for one call in the first of the transactions that is in the store's database. */
+    RawStateClient in(List<SqlTransaction> open) {
+        return new StoreClient(this, open);
     }
 
     static ComponentClient<StateStore> stores(
@@ -214,6 +236,12 @@ final class StoreClient implements RawStateClient {
             List<StoreOperation> full =
                     StoreRequests.withPrefix(StoreRequests.withDefaults(operations, metadata), prefix);
             OutboxSettings publishes = settings.of(stores.find(name).context()).outbox();
+            if (publishes != null && !transactions.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "a store with outboxPublishTopic sends its events before the commit, so its"
+                                + " transactions cannot be part of a database transaction (cure: remove outboxPublishTopic, and"
+                                + " publish with PublishClient in the database transaction)");
+            }
             return outbox == null || publishes == null
                     ? transaction(store, full)
                     : withEvents(store, full, outbox, publishes);
@@ -280,11 +308,10 @@ final class StoreClient implements RawStateClient {
     @Override
     public Flux<String> scanKeys(String beginning) {
         Request request = new Request("keys", beginning, StateError.GET, this::readFailed);
-        return stores.call(name, request.operation(), request::failed, ready -> {
+        return call(request, (ready, store) -> {
                     KeyPrefix prefix = settings.of(ready.context()).prefix();
                     String start = prefix.addToBeginning(beginning);
-                    return Mono.just(ready.component()
-                            .keysLike(StateStore.beginningWith(start))
+                    return Mono.just(store.keysLike(StateStore.beginningWith(start))
                             .filter(key -> key.startsWith(start) && prefix.isOfApplication(key))
                             .map(prefix::remove)
                             .onErrorMap(request::failed));
@@ -321,11 +348,40 @@ final class StoreClient implements RawStateClient {
         return reason.contains(subject) || ComponentError.isQuoted(reason) ? reason : reason + " (" + subject + ")";
     }
 
+    /** @param body gets the component, and the store to use: the component itself, or its form in the caller's transaction */
+    private <T> Mono<T> call(
+            Request request, BiFunction<ComponentClient<StateStore>.ReadyComponent, StateStore, Mono<T>> body) {
+        if (transactions.isEmpty()) {
+            return stores.call(
+                    name, request.operation(), request::failed, ready -> body.apply(ready, ready.component()));
+        }
+        return Mono.defer(() ->
+                        transactions.get(0).await(stores.find(name).whenReady()).onErrorMap(request::failed))
+                .then(stores.call(
+                        name, request.operation(), request::failed, ready -> join(ready.component(), ready.context())
+                                .onErrorMap(request::failed)
+                                .flatMap(joined -> body.apply(ready, joined))));
+    }
+
+    private Mono<StateStore> join(StateStore store, ComponentContext component) {
+        if (!(store instanceof JoinableStore joinable)) {
+            return Mono.error(new IllegalStateException("a store of type " + component.type()
+                    + " cannot take part in the caller's database transaction (cure: use state.postgresql, or set"
+                    + " inlay.state.transactional=false)"));
+        }
+        return Flux.fromIterable(transactions)
+                .concatMap(joinable::join, 0)
+                .next()
+                .switchIfEmpty(
+                        Mono.error(() -> new IllegalStateException("the caller's database transaction does not reach"
+                                + " the table of this store: it has another server, database or search path (cure: give the store the"
+                                + " application's database, or make the call outside of this transaction)")));
+    }
+
     private <T> Mono<T> execute(Request request, Preparation<T> preparation) {
-        return stores.call(name, request.operation(), request::failed, ready -> {
+        return call(request, (ready, store) -> {
             StoreSettings current = settings.of(ready.context());
             ValueCipher cipher = current.cipher();
-            StateStore store = ready.component();
             Call<T> call;
             try {
                 call = preparation.prepare(
@@ -337,8 +393,12 @@ final class StoreClient implements RawStateClient {
             } catch (IllegalArgumentException e) {
                 return Mono.error(request.failed(e));
             }
-            return ready.attempt(call.attempt())
-                    .onErrorMap(call.failure()::apply)
+            // A failure has aborted the caller's transaction, and a timeout would leave the statement on its
+            // connection.
+            Mono<T> result = transactions.isEmpty()
+                    ? ready.attempt(call.attempt())
+                    : call.attempt().get();
+            return result.onErrorMap(call.failure()::apply)
                     .onErrorMap(error -> error instanceof BulkStateException bulk
                             ? bulkFailure(request, bulk, current.prefix())
                             : request.failed(error));

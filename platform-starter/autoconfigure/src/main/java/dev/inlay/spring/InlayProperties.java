@@ -266,12 +266,25 @@ public record InlayProperties(
      * @param path File of the embedded store. Defaults to a file for each app id in ~/.inlay/state.
      * @param metadata Settings that all stores have, such as outboxPublishTopic, for the default store. They do not apply if
      *     a component with its name is configured.
+     * @param transactional Whether calls of the StateClient bean and of repositories to the default store take part in the caller's
+     *     JDBC, JPA or R2DBC transaction. The store must be a state.postgresql in the database of that transaction.
      */
     public record State(
             @DefaultValue("statestore") String defaultStore,
             @Nullable Boolean embedded,
             @Nullable String path,
-            @DefaultValue Map<String, String> metadata) {}
+            @DefaultValue Map<String, String> metadata,
+            @DefaultValue("false") boolean transactional) {
+
+        @ConstructorBinding
+        public State {}
+
+        /** Settings of a store that takes no part in transactions. */
+        public State(
+                String defaultStore, @Nullable Boolean embedded, @Nullable String path, Map<String, String> metadata) {
+            this(defaultStore, embedded, path, metadata, false);
+        }
+    }
 
     /**
      * Settings of publish/subscribe.

@@ -9,7 +9,6 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.UnexpectedValueException;
-import io.r2dbc.spi.Statement;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,27 +114,31 @@ final class ChangeSet {
         return checks.get(number - 1);
     }
 
+    /** Whether a key must have no value: another transaction may be inserting its row. */
+    boolean canCollide() {
+        return checks.stream().anyMatch(check -> check.condition().equals(Condition.ABSENT.name()));
+    }
+
+    /** Those that are written. */
+    String[] keys() {
+        return writes.keySet().toArray(String[]::new);
+    }
+
     /** @param isAtomic whether a failed check prevents all writes, or only that of its key */
-    Statement bind(Statement statement, boolean isAtomic) {
+    Object[] parameters(boolean isAtomic) {
         Collection<Write> all = writes.values();
-        return statement
-                .bind(0, checks.stream().map(Check::key).toArray(String[]::new))
-                .bind(1, checks.stream().map(Check::condition).toArray(String[]::new))
-                .bind(
-                        2,
-                        new ByteArrays(checks.stream()
-                                .map(check -> check.operand().bytes())
-                                .toList()))
-                .bind(3, writes.keySet().toArray(String[]::new))
-                .bind(4, all.stream().map(write -> write.effect().name()).toArray(String[]::new))
-                .bind(
-                        5,
-                        new ByteArrays(all.stream()
-                                .map(write -> layout.encode(write.value()))
-                                .toList()))
-                .bind(6, all.stream().map(write -> !write.value().json()).toArray(Boolean[]::new))
-                .bind(7, all.stream().map(Write::ttl).toArray(Long[]::new))
-                .bind(8, writes.keySet().stream().map(checkedKeys::contains).toArray(Boolean[]::new))
-                .bind(9, isAtomic);
+        return new Object[] {
+            checks.stream().map(Check::key).toArray(String[]::new),
+            checks.stream().map(Check::condition).toArray(String[]::new),
+            new ByteArrays(checks.stream().map(check -> check.operand().bytes()).toList()),
+            keys(),
+            all.stream().map(write -> write.effect().name()).toArray(String[]::new),
+            new ByteArrays(
+                    all.stream().map(write -> layout.encode(write.value())).toList()),
+            all.stream().map(write -> !write.value().json()).toArray(Boolean[]::new),
+            all.stream().map(Write::ttl).toArray(Long[]::new),
+            writes.keySet().stream().map(checkedKeys::contains).toArray(Boolean[]::new),
+            isAtomic
+        };
     }
 }

@@ -20,6 +20,8 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.JoinableStore;
+import dev.inlay.state.internal.SqlTransaction;
 import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +40,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores state in PostgreSQL, in the same tables as Dapr. */
-final class PostgresStateStore implements StateStore {
+final class PostgresStateStore implements StateStore, JoinableStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresStateStore.class);
 
@@ -53,7 +55,10 @@ final class PostgresStateStore implements StateStore {
     private final String user;
     private final Duration cleanupInterval;
     private final StateStatements statements;
+    private final StateConnection connection;
     private final StateWriter writer;
+    private final WriteBatcher batcher;
+    private final TableIdentity identity;
     private final Disposable.Swap cleanup = Disposables.swap();
 
     /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
@@ -65,7 +70,31 @@ final class PostgresStateStore implements StateStore {
         this.user = user;
         this.cleanupInterval = cleanupInterval;
         this.statements = new StateStatements(table);
-        this.writer = new StateWriter(database, table.layout(), statements);
+        this.connection = new StateConnection.Pooled(database);
+        this.writer = new StateWriter(connection, table.layout(), statements);
+        this.batcher = new WriteBatcher(database, writer);
+        this.identity = new TableIdentity(connection, table);
+    }
+
+    /** The same store for one call on another connection. It is neither initialized nor closed. */
+    private PostgresStateStore(PostgresStateStore store, StateConnection connection) {
+        this.context = store.context;
+        this.database = store.database;
+        this.table = store.table;
+        this.user = store.user;
+        this.cleanupInterval = store.cleanupInterval;
+        this.statements = store.statements;
+        this.connection = connection;
+        this.writer = new StateWriter(connection, table.layout(), statements);
+        this.batcher = store.batcher;
+        this.identity = store.identity;
+    }
+
+    @Override
+    public Mono<StateStore> join(SqlTransaction transaction) {
+        return identity.isReachedBy(transaction)
+                .filter(isReached -> isReached)
+                .map(isReached -> new PostgresStateStore(this, new CallerConnection(transaction)));
     }
 
     @Override
@@ -126,7 +155,7 @@ final class PostgresStateStore implements StateStore {
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(writer.close()).then(database.close());
+        return Mono.fromRunnable(cleanup::dispose).then(batcher.close()).then(database.close());
     }
 
     @Override
@@ -145,9 +174,7 @@ final class PostgresStateStore implements StateStore {
     }
 
     private Mono<StoredValue> get(String key) {
-        return reported(
-                        StateError.GET,
-                        database.query(statements.select, statement -> statement.bind(0, key), this::value))
+        return reported(StateError.GET, connection.query(statements.select, this::value, key))
                 .flatMap(rows -> rows.isEmpty() ? Mono.empty() : Mono.just(rows.get(0)));
     }
 
@@ -168,10 +195,10 @@ final class PostgresStateStore implements StateStore {
     }
 
     private Flux<StoreGetResult> page(List<String> keys, int parallelism) {
-        Mono<List<Mono<StoreGetResult>>> rows = database.query(
+        Mono<List<Mono<StoreGetResult>>> rows = connection.query(
                 statements.selectAll,
-                statement -> statement.bind(0, keys.toArray(String[]::new)),
-                row -> row.get(0) == null ? readAlone(keyOf(row)) : Mono.just(result(row)));
+                row -> row.get(0) == null ? readAlone(keyOf(row)) : Mono.just(result(row)),
+                (Object) keys.toArray(String[]::new));
         return reported(StateError.BULK_GET, rows)
                 .flatMapMany(results -> Flux.merge(Flux.fromIterable(results), parallelism));
     }
@@ -204,13 +231,7 @@ final class PostgresStateStore implements StateStore {
 
     private Mono<List<String>> keys(String pattern, @Nullable String after) {
         return reported(
-                StateError.GET,
-                database.query(
-                        statements.keysLike,
-                        statement -> after == null
-                                ? statement.bind(0, pattern).bindNull(1, String.class)
-                                : statement.bind(0, pattern).bind(1, after),
-                        PostgresStateStore::keyOf));
+                StateError.GET, connection.query(statements.keysLike, PostgresStateStore::keyOf, pattern, after));
     }
 
     /** Dapr's index has the collation of the database, in which keys with the same beginning need not be neighbours. */
@@ -226,17 +247,24 @@ final class PostgresStateStore implements StateStore {
         }
         return Mono.defer(() -> {
             QueryStatement statement = QueryStatement.of(table, query);
-            Mono<List<StoreGetResult>> rows = database.inConnection(connection -> BulkLimits.collectIfResponse(
-                    Flux.from(connection.createStatement(statement.sql()).execute())
-                            .concatMap(each -> each.map(this::result)),
-                    PostgresStateStore::sizeOf));
             int limit = query.limit();
-            return reported(StateError.QUERY, rows)
+            return reported(StateError.QUERY, search(statement.sql()))
                     .map(items -> limit > 0 && items.size() > limit
                             ? new StateQueryResult(
                                     items.subList(0, limit), Long.toString(statement.offset() + limit), Map.of())
                             : new StateQueryResult(items, null, Map.of()));
         });
+    }
+
+    private Mono<List<StoreGetResult>> search(String sql) {
+        if (connection.isInTransaction()) {
+            return connection.query(sql, this::result);
+        }
+        return database.inConnection(own -> BulkLimits.collectIfResponse(
+                Flux.from(own.createStatement("set local enable_seqscan = on; " + sql)
+                                .execute())
+                        .concatMap(each -> each.map(this::result)),
+                PostgresStateStore::sizeOf));
     }
 
     private static long sizeOf(StoreGetResult result) {
@@ -246,12 +274,12 @@ final class PostgresStateStore implements StateStore {
 
     @Override
     public Mono<Void> set(StoreSet request) {
-        return reported(StateError.SAVE, writer.write(request));
+        return reported(StateError.SAVE, write(request));
     }
 
     @Override
     public Mono<Void> delete(StoreDelete request) {
-        return reported(StateError.DELETE, writer.write(request));
+        return reported(StateError.DELETE, write(request));
     }
 
     @Override
@@ -284,7 +312,14 @@ final class PostgresStateStore implements StateStore {
 
     @Override
     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
+        if (expected.isEmpty() && operations.size() < 2) {
+            return operations.isEmpty() ? Mono.empty() : reported(StateError.TRANSACTION, write(operations.get(0)));
+        }
         return reported(StateError.TRANSACTION, writer.transact(operations, expected));
+    }
+
+    private Mono<Void> write(StoreOperation operation) {
+        return connection.isInTransaction() ? Mono.defer(() -> writer.write(operation)) : batcher.write(operation);
     }
 
     private static <T> Mono<T> reported(ErrorCode code, Mono<T> call) {

@@ -31,7 +31,7 @@ record QueryStatement(String sql, long offset) {
                 .map(sort -> json(sort.key()) + (sort.descending() ? " desc, " : ", "))
                 .collect(Collectors.joining());
         return new QueryStatement(
-                "set local enable_seqscan = on; select " + layout.content + ", " + layout.isBinary + ", " + layout.etag
+                "select " + layout.content + ", " + layout.isBinary + ", " + layout.etag
                         + ", t." + layout.expiry + ", t.key from " + table.name() + " t where " + layout.isAlive()
                         + (filter == null ? "" : " and " + condition(filter)) + " order by " + order + "t.key"
                         + (query.limit() > 0 ? " limit " + (query.limit() + 1L) : "") + " offset " + offset,

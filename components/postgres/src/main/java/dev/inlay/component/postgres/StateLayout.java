@@ -147,8 +147,8 @@ enum StateLayout {
      */
     abstract String canonicalEtag(String key, String etag);
 
-    /** Whether the row has not expired. */
+    /** Whether the row has not expired. In a transaction of the application, {@code now()} would be its beginning. */
     String isAlive() {
-        return "(t." + expiry + " is null or t." + expiry + " >= now())";
+        return "(t." + expiry + " is null or t." + expiry + " >= statement_timestamp())";
     }
 }

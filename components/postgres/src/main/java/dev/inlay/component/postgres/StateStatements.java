@@ -35,6 +35,12 @@ final class StateStatements {
     /** See {@link ChangeSet}. Returns the numbers of the checks that have failed. */
     final String change;
 
+    /**
+     * Locks rows until the end of the transaction, and inserts the missing ones as expired, so that {@link #change} cannot collide.
+     * Parameter: keys.
+     */
+    final String reserve;
+
     /** Changes no row if anybody has cleaned up recently. Parameter: how many milliseconds that means. */
     final String claimCleanup;
 
@@ -64,6 +70,9 @@ final class StateStatements {
         delete = "delete" + from + "t.key = $1";
         deleteIfMatch = delete + " and " + layout.etag + " = $2" + alive;
         change = change(table);
+        reserve = insertInto(table) + " select k, " + layout.values("'0'::bytea", "false")
+                + ", 'epoch' from unnest($1::text[]) k order by k on conflict (key) do update set " + layout.expiry
+                + " = null where false";
 
         claimCleanup = "insert into " + table.metadataName() + " as m (key, value) values ('" + table.cleanupKey()
                 + "', now()::text) on conflict (key) do update set value = excluded.value"
@@ -123,7 +132,7 @@ final class StateStatements {
     }
 
     private static String expiry(String milliseconds) {
-        return "now() + nullif(" + milliseconds + ", 0) * interval '1 millisecond'";
+        return "statement_timestamp() + nullif(" + milliseconds + ", 0) * interval '1 millisecond'";
     }
 
     private static String columns(StateLayout layout) {

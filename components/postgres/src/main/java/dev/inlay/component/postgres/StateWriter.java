@@ -1,42 +1,33 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.postgres.ByteArraysCodec.ByteArrays;
-import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.InvalidEtagException;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
-import io.r2dbc.spi.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/**
- * Writes state. While there are connections, a write has a statement of its own; the writes that would have to wait for one share a
- * statement, and a commit.
- */
+/** Writes state. A condition that is false never fails a statement in the caller's transaction, which would be aborted. */
 final class StateWriter {
 
-    private static final int BATCH_BYTES = 4 << 20;
+    static final int BATCH_BYTES = 4 << 20;
 
     /** A repetition sees the row that it has collided with, so only keys that come and go all the time need several. */
     private static final int MAX_COLLISIONS = 20;
 
-    private final Database database;
+    private final StateConnection connection;
     private final StateLayout layout;
     private final StateStatements statements;
-    private final Batcher<Pending> batcher;
-    private final AtomicInteger running = new AtomicInteger();
 
     /** An operation that is independent of the others in its statement. */
     static final class Pending {
@@ -54,53 +45,29 @@ final class StateWriter {
         }
     }
 
-    StateWriter(Database database, StateLayout layout, StateStatements statements) {
-        this.database = database;
+    StateWriter(StateConnection connection, StateLayout layout, StateStatements statements) {
+        this.connection = connection;
         this.layout = layout;
         this.statements = statements;
-        this.batcher = Batcher.<Pending>builder("PostgreSQL at " + database.address(), Pending::bytes, this::writeEach)
-                .batchCount(StateStatements.PAGE_ROWS)
-                .batchBytes(BATCH_BYTES)
-                .skipCancelled()
-                .build();
     }
 
     Mono<Void> write(StoreOperation operation) {
-        return Mono.using(
-                running::incrementAndGet,
-                count -> count < database.maxConnections() ? writeAlone(operation) : writeInBatch(operation),
-                count -> running.decrementAndGet());
-    }
-
-    private Mono<Void> writeInBatch(StoreOperation operation) {
-        Pending pending = new Pending(operation);
-        return database.limited(batcher.add(pending)).then(Mono.defer(() -> {
-            Throwable failure = pending.failure;
-            return failure == null ? Mono.empty() : Mono.error(failure);
-        }));
-    }
-
-    private Mono<Void> writeAlone(StoreOperation operation) {
         String key = operation.key();
         String etag = operation.etag() == null ? null : layout.canonicalEtag(key, operation.etag());
         boolean isFirstWrite = ChangeSet.isFirstWrite(operation);
         Mono<Long> rows;
         if (operation instanceof StoreSet set) {
-            UnaryOperator<Statement> value = statement -> statement
-                    .bind(0, key)
-                    .bind(1, new ByteArrays(List.of(layout.encode(set.value()))))
-                    .bind(2, !set.value().json())
-                    .bind(3, ChangeSet.ttlOf(set));
+            ByteArrays value = new ByteArrays(List.of(layout.encode(set.value())));
+            boolean isBinary = !set.value().json();
+            long ttl = ChangeSet.ttlOf(set);
             rows = etag == null
-                    ? database.update(isFirstWrite ? statements.insertIfAbsent : statements.upsert, value)
-                    : database.update(statements.updateIfMatch, statement -> value.apply(statement)
-                            .bind(4, etag));
+                    ? connection.update(
+                            isFirstWrite ? statements.insertIfAbsent : statements.upsert, key, value, isBinary, ttl)
+                    : connection.update(statements.updateIfMatch, key, value, isBinary, ttl, etag);
         } else {
             rows = etag == null
-                    ? database.update(statements.delete, statement -> statement.bind(0, key))
-                    : database.update(
-                            statements.deleteIfMatch,
-                            statement -> statement.bind(0, key).bind(1, etag));
+                    ? connection.update(statements.delete, key)
+                    : connection.update(statements.deleteIfMatch, key, etag);
         }
         return rows.flatMap(count -> count == 0 && (etag != null || isFirstWrite)
                 ? Mono.error(new EtagMismatchException(key, operation.etag(), null))
@@ -108,9 +75,6 @@ final class StateWriter {
     }
 
     Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
-        if (expected.isEmpty() && operations.size() < 2) {
-            return operations.isEmpty() ? Mono.empty() : write(operations.get(0));
-        }
         return Mono.defer(() -> failedChecks(new ChangeSet(layout, operations, expected), true))
                 .flatMap(failed -> failed.isEmpty()
                         ? Mono.empty()
@@ -118,13 +82,20 @@ final class StateWriter {
     }
 
     private Mono<List<ChangeSet.Check>> failedChecks(ChangeSet changes, boolean isAtomic) {
-        return database.query(
-                        statements.change,
-                        statement -> changes.bind(statement, isAtomic),
-                        row -> changes.check(Objects.requireNonNull(row.get(0, Integer.class))))
-                .retryWhen(Retry.max(MAX_COLLISIONS)
-                        .filter(error -> error instanceof DatabaseException known && known.isCollision())
-                        .onRetryExhaustedThrow((spec, retry) -> retry.failure()));
+        Mono<List<ChangeSet.Check>> change = connection.query(
+                statements.change,
+                row -> changes.check(Objects.requireNonNull(row.get(0, Integer.class))),
+                changes.parameters(isAtomic));
+        if (connection.isInTransaction()) {
+            return changes.canCollide()
+                    ? connection
+                            .update(statements.reserve, (Object) changes.keys())
+                            .then(change)
+                    : change;
+        }
+        return change.retryWhen(Retry.max(MAX_COLLISIONS)
+                .filter(error -> error instanceof DatabaseException known && known.isCollision())
+                .onRetryExhaustedThrow((spec, retry) -> retry.failure()));
     }
 
     /** Writes operations independently, those of one key in their order. Each keeps its own failure; the result has none. */
@@ -194,14 +165,9 @@ final class StateWriter {
 
     private Mono<Void> writeOneByOne(Map<String, Pending> round) {
         return Flux.fromIterable(round.values())
-                .concatMap(each -> writeAlone(each.operation)
+                .concatMap(each -> write(each.operation)
                         .doOnError(error -> each.failure = error)
                         .onErrorComplete())
                 .then();
-    }
-
-    /** Completes when the writes that wait have been executed. */
-    Mono<Void> close() {
-        return batcher.close();
     }
 }

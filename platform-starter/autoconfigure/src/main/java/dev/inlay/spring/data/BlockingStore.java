@@ -30,8 +30,12 @@ final class BlockingStore {
     private final RawStateClient raw;
 
     BlockingStore(InlayRuntime runtime, String name) {
-        this.state = runtime.state().store(name);
-        this.raw = runtime.client(RawStateClient.class).store(name);
+        this(runtime.state(), runtime.client(RawStateClient.class), name);
+    }
+
+    BlockingStore(StateClient state, RawStateClient raw, String name) {
+        this.state = state.store(name);
+        this.raw = raw.store(name);
     }
 
     <T> @Nullable StateEntry<T> get(String key, Class<T> type) {

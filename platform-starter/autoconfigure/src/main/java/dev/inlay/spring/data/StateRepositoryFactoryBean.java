@@ -2,6 +2,7 @@ package dev.inlay.spring.data;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.state.internal.TransactionalClients;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -36,6 +37,11 @@ final class StateRepositoryFactoryBean<R extends Repository<T, I>, T, I> extends
         InlayRuntime runtime = factory.getBean(InlayRuntime.class);
         String given = factory.getBean(Environment.class).resolveRequiredPlaceholders(store);
         String name = given.isEmpty() ? runtime.state().storeName() : given;
-        return new StateRepositoryFactory(new BlockingStore(runtime, name), factory.getBean(JsonCodec.class));
+        TransactionalClients joining =
+                factory.getBeanProvider(TransactionalClients.class).getIfAvailable();
+        BlockingStore calls = joining == null
+                ? new BlockingStore(runtime, name)
+                : new BlockingStore(joining.typed(), joining.raw(), name);
+        return new StateRepositoryFactory(calls, factory.getBean(JsonCodec.class));
     }
 }

@@ -116,6 +116,15 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
         return Mono.fromSupplier(() -> ThreadTransaction.isWritable() && (isInGlobalTransaction() || hasTransaction()));
     }
 
+    /** Whether the caller is in a transaction of this database, which may be read-only. */
+    public Mono<Boolean> isInAnyTransaction() {
+        return Mono.fromSupplier(() -> ThreadTransaction.isOpen() && (isInGlobalTransaction() || hasTransaction()));
+    }
+
+    public DataSource dataSource() {
+        return dataSource;
+    }
+
     @Override
     public Mono<Boolean> isInInnermostTransaction() {
         return Mono.fromSupplier(() -> {

@@ -76,12 +76,25 @@ public final class R2dbcDatabase implements SqlDatabase {
 
     @Override
     public Mono<Boolean> isInTransaction() {
+        return isInTransaction(false);
+    }
+
+    /** Whether the caller is in a transaction of this database, which may be read-only. */
+    public Mono<Boolean> isInAnyTransaction() {
+        return isInTransaction(true);
+    }
+
+    private Mono<Boolean> isInTransaction(boolean mayBeReadOnly) {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .map(transaction -> transaction.isActualTransactionActive()
                         && transaction.isSynchronizationActive()
-                        && !transaction.isCurrentTransactionReadOnly()
+                        && (mayBeReadOnly || !transaction.isCurrentTransactionReadOnly())
                         && new TransactionProbe(connections).hasTransaction(transaction))
                 .onErrorReturn(NoTransactionException.class, false);
+    }
+
+    public ConnectionFactory connections() {
+        return connections;
     }
 
     /** The resources of a context are in the order in which they were bound. */

@@ -37,12 +37,16 @@ final class ThreadTransaction implements TransactionSynchronization, PriorityOrd
         return null;
     }
 
-    /** Whether the thread is in a transaction that may write. For Spring, it is still active in {@code afterCommit}. */
+    /** Whether the thread is in a transaction that may write. */
     static boolean isWritable() {
+        return isOpen() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+    }
+
+    /** Whether the thread is in a transaction. For Spring, it is still active in {@code afterCommit}. */
+    static boolean isOpen() {
         ThreadTransaction current = current();
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive()
-                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 && (current == null || !current.isCommitted);
     }
 

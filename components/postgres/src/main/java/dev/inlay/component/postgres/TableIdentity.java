@@ -1,0 +1,58 @@
+package dev.inlay.component.postgres;
+
+import dev.inlay.state.internal.SqlTransaction;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Finds out whether the name of the store's table means the same table in a transaction of the application. It asks for each call, because
+ * a connection can lead to another database each time, and a statement can change the search path. Thread-safe.
+ */
+final class TableIdentity {
+
+    private static final String QUERY = """
+            select concat(d.oid, '/', to_regclass($1)::oid),
+              case when not pg_is_in_recovery() then extract(epoch from pg_postmaster_start_time())::text end
+            from pg_database d where d.datname = current_database()""";
+
+    private final StateConnection own;
+    private final String name;
+    private volatile @Nullable Place known;
+
+    /**
+     * @param table the ids of the database and the table, which copies of a server have, too
+     * @param server when the server has started; null for a standby, on which nothing can be written
+     */
+    private record Place(String table, @Nullable String server) {
+
+        boolean leadsTo(@Nullable Place store) {
+            return store != null && table.equals(store.table) && (server == null || server.equals(store.server));
+        }
+    }
+
+    TableIdentity(StateConnection own, StateTable table) {
+        this.own = own;
+        this.name = table.name();
+    }
+
+    Mono<Boolean> isReachedBy(SqlTransaction transaction) {
+        // The store's server may have restarted or failed over since it was asked.
+        Mono<Place> current = Mono.defer(() -> transaction.await(placeOf(own))).doOnNext(place -> known = place);
+        return transaction
+                .product()
+                .filter("PostgreSQL"::equals)
+                .flatMap(product -> placeOf(new CallerConnection(transaction)))
+                .flatMap(place -> place.leadsTo(known) ? Mono.just(true) : current.map(place::leadsTo))
+                .defaultIfEmpty(false);
+    }
+
+    private Mono<Place> placeOf(StateConnection connection) {
+        return connection
+                .query(
+                        QUERY,
+                        row -> new Place(Objects.requireNonNull(row.get(0, String.class)), row.get(1, String.class)),
+                        name)
+                .map(rows -> rows.get(0));
+    }
+}

@@ -1,0 +1,46 @@
+package dev.inlay.spring.internal.transaction;
+
+import dev.inlay.state.internal.SqlTransaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Finds the transactions that a caller is in. */
+final class CallerTransactions implements SmartInitializingSingleton {
+
+    /** The databases of one driver API. */
+    interface Databases {
+        Stream<TransactionSource> all();
+    }
+
+    /** Looked up late, because a transaction manager may depend on a bean that uses state, such as an entity listener. */
+    private final Supplier<List<TransactionSource>> sources;
+
+    CallerTransactions(ObjectProvider<Databases> databases) {
+        this.sources = SingletonSupplier.of(
+                () -> databases.orderedStream().flatMap(Databases::all).toList());
+    }
+
+    /** The first call may come from an event loop, which must not create beans. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        List<TransactionSource> unused = sources.get();
+    }
+
+    /** Those of the subscriber, the innermost first. */
+    Mono<List<SqlTransaction>> current() {
+        return Mono.defer(() -> {
+            List<SqlTransaction> open = new ArrayList<>();
+            return Flux.fromIterable(sources.get())
+                    .concatMap(source -> source.transaction().flatMap(transaction -> source.isInnermost()
+                            .doOnNext(isInnermost -> open.add(isInnermost ? 0 : open.size(), transaction))))
+                    .then(Mono.just(open));
+        });
+    }
+}

@@ -1,0 +1,82 @@
+package dev.inlay.spring.internal.transaction;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
+import dev.inlay.spring.outbox.JdbcDatabases;
+import dev.inlay.spring.outbox.R2dbcDatabase;
+import dev.inlay.state.StateClient;
+import dev.inlay.state.internal.TransactionalClients;
+import dev.inlay.time.TimeSource;
+import io.r2dbc.spi.ConnectionFactory;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.annotation.Order;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+
+/** {@link AutoConfiguration Auto-configuration} for a {@link StateClient} that takes part in the caller's database transaction. */
+@AutoConfiguration(after = InlayOutboxAutoConfiguration.class, before = InlayAutoConfiguration.class)
+@ConditionalOnBooleanProperty("inlay.state.transactional")
+@ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
+public class InlayStateTransactionAutoConfiguration {
+
+    @Bean
+    @Lazy(false)
+    CallerTransactions inlayCallerTransactions(ObjectProvider<CallerTransactions.Databases> databases) {
+        return new CallerTransactions(databases);
+    }
+
+    @Bean
+    TransactionalClients inlayTransactionalStateClients(InlayRuntime runtime, CallerTransactions transactions) {
+        return runtime.client(TransactionalClients.Factory.class).create(transactions.current());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    StateClient inlayStateClient(TransactionalClients clients) {
+        return clients.typed();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(JdbcTransactionManager.class)
+    static class JdbcConfiguration {
+
+        /** First, because asking a transaction of R2DBC changes the thread. */
+        @Bean
+        @Order(0)
+        CallerTransactions.Databases inlayJdbcTransactions(ObjectProvider<JdbcDatabases> databases) {
+            return () -> databases.stream().flatMap(each -> each.all().stream()).map(BlockingJdbcTransaction::source);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({ConnectionFactory.class, R2dbcTransactionManager.class})
+    static class R2dbcConfiguration {
+
+        /** Unlike the outbox, this needs no primary {@link ConnectionFactory}. */
+        @Bean
+        CallerTransactions.Databases inlayR2dbcTransactions(ListableBeanFactory beans) {
+            return () -> Stream.concat(
+                            all(beans, ConnectionFactory.class),
+                            all(beans, R2dbcTransactionManager.class)
+                                    .flatMap(manager -> Stream.ofNullable(manager.getConnectionFactory())))
+                    .distinct()
+                    .map(connections -> R2dbcTransaction.source(new R2dbcDatabase(connections, TimeSource.system())));
+        }
+
+        private static <T> Stream<T> all(ListableBeanFactory beans, Class<T> type) {
+            return BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, type).values().stream();
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package dev.inlay.state.internal;
+
+import dev.inlay.state.RawStateClient;
+import dev.inlay.state.StateClient;
+import java.util.List;
+import reactor.core.publisher.Mono;
+
+/** Clients whose calls to the default store take part in the database transaction of their caller. The runtime itself never uses them. */
+public record TransactionalClients(StateClient typed, RawStateClient raw) {
+
+    /** A client of the state building block. */
+    public interface Factory {
+
+        /** @param ofCaller the transactions that its subscriber is in, in the order of preference. It must not change the thread */
+        TransactionalClients create(Mono<List<SqlTransaction>> ofCaller);
+    }
+}

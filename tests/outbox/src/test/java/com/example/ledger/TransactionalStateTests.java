@@ -1,0 +1,468 @@
+package com.example.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.example.ledger.Accounts.Account;
+import com.example.ledger.RunningLedger.Driver;
+import dev.inlay.codec.TypeRef;
+import dev.inlay.error.StateError;
+import dev.inlay.state.EtagMismatchException;
+import dev.inlay.state.StateClient;
+import dev.inlay.state.StateEntry;
+import dev.inlay.state.StateOperation;
+import dev.inlay.state.StateOptions;
+import dev.inlay.state.StateQuery;
+import dev.inlay.state.StateStoreException;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+class TransactionalStateTests {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Map<String, RunningLedger> LEDGERS = new LinkedHashMap<>();
+
+    @SuppressWarnings("NullAway.Init")
+    private static EmbeddedPostgres server;
+
+    private static final class Abort extends RuntimeException {}
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = EmbeddedPostgres.start();
+        for (Driver driver : List.of(Driver.JDBC, Driver.R2DBC)) {
+            for (String version : List.of("v1", "v2")) {
+                String name = driver + "_" + version;
+                LEDGERS.put(
+                        name,
+                        new RunningLedger(
+                                server,
+                                name.toLowerCase(Locale.ROOT),
+                                driver,
+                                version,
+                                "--inlay.components.archive.type=state.postgresql",
+                                "--inlay.components.archive.init-timeout=60s",
+                                "--inlay.components.archive.version=v2",
+                                "--inlay.components.archive.metadata.tablePrefix=archive_"));
+            }
+        }
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        LEDGERS.values().forEach(RunningLedger::close);
+        server.close();
+    }
+
+    static Stream<Named<RunningLedger>> ledgers() {
+        return LEDGERS.entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
+    }
+
+    private static RunningLedger ledger(String name) {
+        return Objects.requireNonNull(LEDGERS.get(name));
+    }
+
+    private static Mono<Void> rolledBack(RunningLedger ledger, int propagation, Mono<?> work) {
+        return ledger.inTransaction(
+                        new DefaultTransactionDefinition(propagation), work.then(Mono.<Void>error(Abort::new)))
+                .onErrorComplete(Abort.class);
+    }
+
+    private static void rollBack(RunningLedger ledger, Mono<?> work) {
+        rolledBack(ledger, TransactionDefinition.PROPAGATION_REQUIRED, work).block(LIMIT);
+    }
+
+    private static Mono<Void> conflicts(Mono<Void> write) {
+        return write.then(Mono.<Void>error(() -> new AssertionError("no conflict")))
+                .onErrorComplete(EtagMismatchException.class);
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void every_kind_of_write_is_committed_or_rolled_back_with_the_rows(RunningLedger ledger) {
+        StateClient state = ledger.state;
+        List<String> deleted = List.of("old-1", "old-2", "old-3", "old-4");
+        List<String> saved = List.of("new-1", "new-2", "new-3", "new-4");
+        deleted.forEach(key -> state.blocking().save(key, "old"));
+        Mono<Void> writes = ledger.insert("row")
+                .then(state.save("new-1", "new"))
+                .then(state.saveAll(Map.of("new-2", "new", "new-3", "new")))
+                .then(state.delete("old-1"))
+                .then(state.deleteAll(List.of("old-2", "old-3")))
+                .then(state.transaction(
+                        List.of(StateOperation.upsert("new-4", "new"), StateOperation.delete("old-4"))));
+
+        rollBack(ledger, writes);
+        assertThat(ledger.hasRow("row")).isFalse();
+        assertThat(saved).noneMatch(ledger::hasValue);
+        assertThat(deleted).allMatch(ledger::hasValue);
+
+        ledger.inTransaction(writes).block(LIMIT);
+        assertThat(ledger.hasRow("row")).isTrue();
+        assertThat(saved).allMatch(ledger::hasValue);
+        assertThat(deleted).noneMatch(ledger::hasValue);
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void only_the_transaction_reads_its_own_writes(RunningLedger ledger) {
+        byte[] bytes = {0, '\\', '"', -1, '$', '1'};
+        StateClient state = ledger.state;
+
+        rollBack(
+                ledger,
+                state.saveAll(Map.of("own-bytes", bytes, "own-empty", new byte[0], "own-text", "ü'?\\"))
+                        .then(state.get("own-text", String.class).single())
+                        .doOnNext(text -> assertThat(text).isEqualTo("ü'?\\"))
+                        .thenMany(state.getAll(
+                                List.of("own-bytes", "own-empty", "own-missing"), TypeRef.of(byte[].class)))
+                        .mapNotNull(StateEntry::value)
+                        .collectList()
+                        .doOnNext(values -> assertThat(values).containsExactlyInAnyOrder(bytes, new byte[0]))
+                        .then(ledger.outside.get("own-text", String.class).hasElement())
+                        .doOnNext(isVisible -> assertThat(isVisible).isFalse()));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_conflict_is_reported_at_the_call_and_the_transaction_goes_on(RunningLedger ledger) {
+        StateClient state = ledger.state;
+        state.blocking().save("contested", 1);
+        StateOptions stale = StateOptions.ifMatch(
+                state.blocking().entry("contested", Integer.class).orElseThrow().etag());
+
+        ledger.inTransaction(state.save("contested", 2, stale)
+                        .then(conflicts(state.save("contested", 3, stale)))
+                        .then(conflicts(state.delete("contested", stale)))
+                        .then(conflicts(state.save("contested", 4, StateOptions.ifAbsent())))
+                        .then(conflicts(state.transaction(List.of(
+                                StateOperation.upsert("bystander", 5),
+                                new StateOperation.Upsert("contested", 5, StateOptions.ifAbsent())))))
+                        .then(state.transaction(List.of(
+                                new StateOperation.Upsert("first", 6, StateOptions.ifAbsent()),
+                                StateOperation.upsert("second", 6))))
+                        .then(ledger.insert("after conflicts")))
+                .block(LIMIT);
+
+        assertThat(state.blocking().get("contested", Integer.class)).contains(2);
+        assertThat(ledger.hasValue("bystander")).isFalse();
+        assertThat(List.of("first", "second")).allMatch(ledger::hasValue);
+        assertThat(ledger.hasRow("after conflicts")).isTrue();
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void losing_the_race_for_a_new_key_does_not_abort_the_transaction(RunningLedger ledger) throws Exception {
+        Mono<Void> loser = ledger.inTransaction(conflicts(ledger.state.transaction(List.of(
+                        new StateOperation.Upsert("raced", "loser", StateOptions.ifAbsent()),
+                        StateOperation.upsert("raced-too", "loser"))))
+                .then(ledger.insert("after the race")));
+        CompletableFuture<Void> lost;
+        try (Connection winner =
+                        Objects.requireNonNull(ledger.admin.getDataSource()).getConnection();
+                Statement statement = winner.createStatement()) {
+            winner.setAutoCommit(false);
+            statement.execute(
+                    ledger.isV1
+                            ? "insert into state (key, value, isbinary) values ('ledger||raced', '1', false)"
+                            : "insert into state (key, value) values ('ledger||raced', '1')");
+            lost = loser.subscribeOn(Schedulers.boundedElastic()).toFuture();
+            await().atMost(LIMIT).until(ledger::hasStatementThatWaitsForLock);
+            winner.commit();
+        }
+
+        lost.get(30, TimeUnit.SECONDS);
+        assertThat(ledger.state.blocking().get("raced", Integer.class)).contains(1);
+        assertThat(ledger.hasValue("raced-too")).isFalse();
+        assertThat(ledger.hasRow("after the race")).isTrue();
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void propagation_is_that_of_the_applications_statements(RunningLedger ledger) {
+        StateClient state = ledger.state;
+
+        ledger.inTransaction(state.save("before savepoint", 1)
+                        .then(rolledBack(ledger, TransactionDefinition.PROPAGATION_NESTED, state.save("nested", 1)))
+                        .then(state.save("after savepoint", 1)))
+                .block(LIMIT);
+        rollBack(
+                ledger,
+                state.save("outer", 1)
+                        .then(ledger.inTransaction(
+                                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW),
+                                state.save("inner", 1)))
+                        .then(state.save("resumed", 1)));
+        rollBack(
+                ledger,
+                rolledBack(ledger, TransactionDefinition.PROPAGATION_NOT_SUPPORTED, state.save("suspended", 1)));
+
+        assertThat(List.of("before savepoint", "after savepoint", "inner", "suspended"))
+                .allMatch(ledger::hasValue);
+        assertThat(List.of("nested", "outer", "resumed")).noneMatch(ledger::hasValue);
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_read_only_transaction_reads_and_refuses_writes(RunningLedger ledger) {
+        DefaultTransactionDefinition readOnly = new DefaultTransactionDefinition();
+        readOnly.setReadOnly(true);
+        ledger.state.blocking().save("constant", 1);
+
+        assertThat(ledger.inTransaction(readOnly, ledger.state.get("constant", Integer.class))
+                        .block(LIMIT))
+                .isEqualTo(1);
+        assertThatThrownBy(() -> ledger.inTransaction(readOnly, ledger.state.save("constant", 2))
+                        .block(LIMIT))
+                .isExactlyInstanceOf(StateStoreException.class)
+                .hasMessageContaining("read-only transaction")
+                .hasMessageNotContaining("insert into")
+                .satisfies(error ->
+                        assertThat(((StateStoreException) error).code()).isEqualTo(StateError.SAVE));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_value_expires_from_the_call_and_not_from_the_beginning_of_the_transaction(RunningLedger ledger) {
+        rollBack(
+                ledger,
+                ledger.state
+                        .save("brief", 1, StateOptions.expiringAfter(Duration.ofHours(1)))
+                        .then(ledger.state.entry("brief", Integer.class).single())
+                        .doOnNext(entry -> assertThat(entry.expiresAt())
+                                .isAfter(Instant.now().plus(Duration.ofMinutes(50))))
+                        .then(ledger.sql("update state set " + (ledger.isV1 ? "expiredate" : "expires_at")
+                                + " = statement_timestamp() where key = 'ledger||brief' and "
+                                + (ledger.isV1 ? "expiredate" : "expires_at") + " > now() + interval '1 hour'"))
+                        .then(ledger.state.get("brief", Integer.class).hasElement())
+                        .doOnNext(isAlive -> assertThat(isAlive).isFalse()));
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void another_store_and_the_runtimes_own_client_take_no_part(RunningLedger ledger) {
+        StateClient archive = ledger.state.store("archive");
+
+        rollBack(ledger, archive.store("statestore").save("by name", 1).then(archive.save("archived", 1)));
+        rollBack(ledger, ledger.outside.save("of the runtime", 1));
+
+        assertThat(archive.blocking().get("archived", Integer.class)).contains(1);
+        assertThat(ledger.hasValue("of the runtime")).isTrue();
+        assertThat(ledger.hasValue("by name")).isFalse();
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_table_of_the_same_name_in_another_schema_is_refused(RunningLedger ledger) {
+        ledger.admin.execute("create schema tenant; create table tenant.state (like public.state including all)");
+
+        assertThatThrownBy(() -> ledger.inTransaction(ledger.state
+                                .save("tenant", 1)
+                                .then(ledger.sql("set local search_path = tenant"))
+                                .then(ledger.state.save("tenant", 2)))
+                        .block(LIMIT))
+                .isInstanceOf(StateStoreException.class)
+                .hasMessageContaining("another server, database or search path (cure:");
+    }
+
+    @Test
+    void concurrent_calls_share_a_reactive_transaction() {
+        RunningLedger ledger = ledger("R2DBC_v2");
+
+        rollBack(
+                ledger,
+                Flux.range(0, 50)
+                        .flatMap(number -> ledger.state
+                                .save("many-" + number, number)
+                                .then(ledger.state.get("many-" + number, Integer.class)))
+                        .count()
+                        .doOnNext(count -> assertThat(count).isEqualTo(50)));
+
+        assertThat(ledger.admin.queryForList("select key from state where key like 'ledger||many-%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void a_query_finds_what_the_transaction_has_written() {
+        String city = "$1 ? {fn x} '";
+        StateQuery query = new StateQuery(
+                new StateQuery.Compare(StateQuery.Operator.EQ, "city", city), List.of(), 0, null, Map.of());
+        for (RunningLedger ledger : List.of(ledger("JDBC_v1"), ledger("R2DBC_v1"))) {
+            rollBack(
+                    ledger,
+                    ledger.state
+                            .save("queried", Map.of("city", city))
+                            .then(ledger.state.query(query, TypeRef.of(Object.class)))
+                            .doOnNext(page -> assertThat(page.entries())
+                                    .extracting(StateEntry::key)
+                                    .containsExactly("queried")));
+        }
+    }
+
+    @Test
+    void repositories_take_part() {
+        for (RunningLedger ledger : List.of(ledger("JDBC_v1"), ledger("JDBC_v2"))) {
+            Accounts accounts = ledger.bean(Accounts.class);
+            Account committed = accounts.save(new Account("ann", 1, null));
+
+            rollBack(ledger, Mono.fromRunnable(() -> {
+                Account changed = accounts.save(new Account("ann", 2, committed.version()));
+                assertThatThrownBy(() -> accounts.save(committed))
+                        .isInstanceOf(OptimisticLockingFailureException.class);
+                accounts.save(new Account("ann", 3, changed.version()));
+                accounts.save(new Account("bob", 4, null));
+                assertThat(accounts.findAll()).extracting(Account::balance).containsExactlyInAnyOrder(3, 4);
+                accounts.deleteAll();
+                assertThat(accounts.count()).isZero();
+            }));
+
+            assertThat(accounts.findAll()).containsExactly(committed);
+        }
+    }
+
+    @Test
+    void a_save_after_the_commit_or_on_another_thread_commits_by_itself() {
+        RunningLedger ledger = ledger("JDBC_v2");
+
+        rollBack(ledger, ledger.state.save("other thread", 1).subscribeOn(Schedulers.boundedElastic()));
+        new TransactionTemplate(ledger.bean(PlatformTransactionManager.class))
+                .executeWithoutResult(status ->
+                        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                            @Override
+                            public void afterCommit() {
+                                ledger.state.blocking().save("after commit", 1);
+                                assertThat(ledger.hasValue("after commit")).isTrue();
+                            }
+                        }));
+
+        assertThat(ledger.hasValue("other thread")).isTrue();
+    }
+
+    @Test
+    void with_jpa_a_store_keeps_its_encryption_and_has_neither_its_policy_nor_its_outbox(@TempDir Path resources)
+            throws IOException {
+        Path secrets = Files.writeString(resources.resolve("secrets.json"), "{\"key\": \"" + "ab".repeat(32) + "\"}");
+        Files.writeString(resources.resolve("store.yaml"), """
+                apiVersion: dapr.io/v1alpha1
+                kind: Component
+                metadata: {name: secrets}
+                spec:
+                  type: secretstores.local.file
+                  version: v1
+                  metadata: [{name: secretsFile, value: "%s"}]
+                ---
+                apiVersion: dapr.io/v1alpha1
+                kind: Component
+                metadata: {name: vault}
+                spec:
+                  type: state.postgresql
+                  version: v2
+                  initTimeout: 60s
+                  metadata:
+                  - {name: tablePrefix, value: vault_}
+                  - {name: primaryEncryptionKey, secretKeyRef: {name: key, key: key}}
+                  - {name: outboxPublishPubsub, value: pubsub}
+                  - {name: outboxPublishTopic, value: entries}
+                auth: {secretStore: secrets}
+                ---
+                apiVersion: dapr.io/v1alpha1
+                kind: Resiliency
+                metadata: {name: policies}
+                spec:
+                  policies:
+                    retries:
+                      again: {policy: constant, duration: 1ms, maxRetries: 2}
+                  targets:
+                    components:
+                      vault: {outbound: {retry: again}}
+                """.formatted(secrets));
+        try (RunningLedger ledger = new RunningLedger(
+                server,
+                "jpa",
+                Driver.JPA,
+                "v2",
+                "--inlay.state.default-store=vault",
+                "--inlay.resources-paths=" + resources)) {
+            Ledger.Bookings bookings = ledger.bean(Ledger.Bookings.class);
+            // A sequence counts attempts that are rolled back, too.
+            ledger.admin.execute(
+                    "create sequence attempts; alter table vault_state add check (key <> 'ledger||refused' or nextval('attempts') < 0)");
+
+            bookings.book("kept", () -> {});
+            assertThatThrownBy(() -> bookings.book("refused", () -> {})).hasMessageContaining("check constraint");
+            assertThatThrownBy(() -> bookings.book(
+                            "undone",
+                            () -> ledger.state.blocking().transaction(List.of(StateOperation.upsert("event", 1)))))
+                    .isInstanceOf(StateStoreException.class)
+                    .hasMessageContaining("cure: remove outboxPublishTopic");
+
+            assertThat(ledger.admin.queryForList("select id from entries", String.class))
+                    .containsExactly("kept");
+            assertThat(ledger.admin.queryForList("select encode(value, 'escape') from vault_state", String.class))
+                    .singleElement()
+                    .asString()
+                    .doesNotContain("booked");
+            assertThat(ledger.outside.blocking().get("kept", String.class)).contains("booked");
+            assertThatThrownBy(() -> ledger.outside.blocking().save("refused", 1))
+                    .hasMessageContaining("check constraint");
+            assertThat(ledger.admin.queryForObject("select last_value from attempts", Long.class))
+                    .as("one attempt in the transaction, and three outside")
+                    .isEqualTo(4);
+        }
+    }
+
+    @Test
+    void a_store_in_another_database_or_of_another_type_is_refused_in_a_transaction() {
+        String elsewhere = "--inlay.components.statestore.metadata.connectionString=postgres://postgres@localhost:"
+                + server.getPort() + "/postgres";
+        try (RunningLedger ledger = new RunningLedger(server, "elsewhere", Driver.JDBC, "v2", elsewhere)) {
+            assertThatThrownBy(() -> rollBack(ledger, ledger.state.save("lost", 1)))
+                    .hasMessageContaining("another server, database or search path (cure:");
+            assertThat(ledger.hasValue("lost")).isFalse();
+        }
+        try (RunningLedger ledger = new RunningLedger(
+                server,
+                "in_memory",
+                Driver.JDBC,
+                "v2",
+                "--inlay.state.default-store=memory",
+                "--inlay.components.memory.type=state.in-memory")) {
+            assertThatThrownBy(() -> rollBack(ledger, ledger.state.save("lost", 1)))
+                    .hasMessageContaining("state.in-memory cannot take part");
+            ledger.state.blocking().save("outside", 1);
+            assertThat(ledger.hasValue("outside")).isTrue();
+        }
+    }
+}

@@ -3,6 +3,8 @@ package dev.inlay.component.redis;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
@@ -29,5 +31,14 @@ record ClusterKeyNames(String prefix) {
     /** A key that all applications share. */
     String shared(String name) {
         return prefix + MARK + "}:" + name;
+    }
+
+    /** A key of one application. In a Redis Cluster, each has a slot of its own. */
+    String ofApplication(String namespace, String appId, String name) {
+        return prefix + MARK + "/" + escape(namespace) + "/" + escape(appId) + "}:" + name;
+    }
+
+    private static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** The one connection of a component that only runs scripts, from its initialization until it is closed. Thread-safe. */
+/** A connection of a component that only runs scripts, from its initialization until it is closed. Thread-safe. */
 final class ComponentLink {
 
     private final ComponentContext context;
@@ -24,6 +24,14 @@ final class ComponentLink {
         this.application = application;
         this.settings = application.settings(context);
         this.failures = new RedisFailures(context.displayName(), settings);
+    }
+
+    /** For a second connection of the same component. */
+    ComponentLink(ComponentLink first) {
+        this.context = first.context;
+        this.application = first.application;
+        this.settings = first.settings;
+        this.failures = first.failures;
     }
 
     RedisConnectionSettings settings() {
@@ -46,6 +54,15 @@ final class ComponentLink {
                         .doOnSuccess(checked -> connection.set(opened))
                         .onErrorResume(error -> opened.close().then(Mono.error(error))))
                 .onErrorMap(error -> !(error instanceof NewerFormatException), failures::notConnected)
+                .then();
+    }
+
+    /** Connects with the client of an open link, which must be closed after this one. A failure closes that link, too. */
+    Mono<Void> openBeside(ComponentLink first) {
+        return Mono.fromSupplier(first.connection::get)
+                .flatMap(open -> open.openAnother(settings).subscribeOn(Schedulers.boundedElastic()))
+                .doOnNext(connection::set)
+                .onErrorResume(error -> first.close().then(Mono.error(failures.notConnected(error))))
                 .then();
     }
 

@@ -16,16 +16,16 @@ final class RedisClusterStore implements ClusterStore {
     private static final int FORMAT = 1;
 
     private final ComponentLink link;
+
+    /** The data of jobs must not delay the renewal of a lease. */
+    private final ComponentLink jobLink;
+
     private final ClusterKeyNames names;
     private final List<String> keys;
 
-    /** Read at the first use. */
-    private static final class Script {
-        static final LuaScript MEMBERS = new LuaScript(LuaScript.read("members.lua"));
-    }
-
     RedisClusterStore(ComponentLink link, ClusterKeyNames names) {
         this.link = link;
+        this.jobLink = new ComponentLink(link);
         this.names = names;
         this.keys = List.of(
                 names.shared("members"), names.shared("leases"), names.shared("documents"), names.shared("format"));
@@ -33,14 +33,15 @@ final class RedisClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> init() {
-        return link.open(
-                () -> Script.MEMBERS, opened -> ScriptReply.of(Script.MEMBERS, opened, keys, List.of("format", FORMAT))
+        return link.open(() -> ClusterScripts.MEMBERS, opened -> ScriptReply.of(
+                                ClusterScripts.MEMBERS, opened, keys, List.of("format", FORMAT))
                         .doOnNext(reply -> NewerFormatException.check(
-                                "the Redis key " + names.shared("members"), reply.number(), FORMAT)));
+                                "the Redis key " + names.shared("members"), reply.number(), FORMAT)))
+                .then(jobLink.openBeside(link));
     }
 
     private Mono<ScriptReply> run(Object... arguments) {
-        return link.use(open -> ScriptReply.of(Script.MEMBERS, open, keys, List.of(arguments)));
+        return link.use(open -> ScriptReply.of(ClusterScripts.MEMBERS, open, keys, List.of(arguments)));
     }
 
     @Override
@@ -90,7 +91,7 @@ final class RedisClusterStore implements ClusterStore {
 
     @Override
     public JobStore jobs(String namespace, String appId) {
-        throw new UnsupportedOperationException("cluster.redis keeps no jobs yet");
+        return new RedisJobStore(new JobScript(jobLink, name -> names.ofApplication(namespace, appId, name)));
     }
 
     @Override
@@ -105,6 +106,6 @@ final class RedisClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> close() {
-        return link.close();
+        return jobLink.close().then(link.close());
     }
 }

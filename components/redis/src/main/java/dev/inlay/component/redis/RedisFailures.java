@@ -149,7 +149,7 @@ final class RedisFailures {
     }
 
     /** Whether the server rejected the command, or it was never sent. */
-    private static boolean isWithoutEffect(Throwable error) {
+    static boolean isWithoutEffect(Throwable error) {
         return error instanceof RedisCommandExecutionException
                 || error instanceof PrimaryTracker.PromotionException
                 || error instanceof RejectedExecutionException

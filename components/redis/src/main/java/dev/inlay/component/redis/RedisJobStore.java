@@ -1,0 +1,286 @@
+package dev.inlay.component.redis;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.store.FailedJobs;
+import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.protocol.scheduler.v1.NamedJob;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * The jobs of one application in Redis; {@code jobs.lua} describes the keys. A script holds up all clients of the server, so an operation
+ * on any number of jobs is split into pages, and is atomic only for each page.
+ *
+ * <p>Redis counts the writes of each run. A restart or failover that has kept them all goes unnoticed, so no trigger is repeated for it.
+ */
+final class RedisJobStore implements JobStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RedisJobStore.class);
+
+    private static final int ALL = Integer.MAX_VALUE;
+    private static final int LOAD_BATCH = 32;
+
+    private final JobScript script;
+    private final FailedTriggerStore failed;
+
+    private volatile Replica self = new Replica("", 0, "", 0);
+    private volatile boolean hasLostWrites;
+
+    RedisJobStore(JobScript script) {
+        this.script = script;
+        this.failed = new RedisFailedTriggers(script);
+    }
+
+    @Override
+    public Mono<Replica> join(String id, String address) {
+        return script.call("join", id, address)
+                .map(reply -> new Replica(id, reply.number(), address, 0))
+                .delayUntil(joined -> releaseAbandoned())
+                .doOnNext(joined -> {
+                    script.startRun(joined.run());
+                    self = joined;
+                    hasLostWrites = false;
+                });
+    }
+
+    @Override
+    public Mono<List<Replica>> renew() {
+        return Mono.defer(() -> {
+            Replica own = self;
+            return script.call("renew", own.id()).flatMap(reply -> {
+                boolean isBehind = reply.flag();
+                boolean hasAbandoned = reply.flag();
+                List<Replica> all = new ArrayList<>();
+                while (reply.hasNext()) {
+                    all.add(new Replica(reply.text(), reply.number(), reply.text(), reply.number()));
+                }
+                all.sort(Comparator.comparing(Replica::id));
+                // Runs grow, so an earlier one is back only if the latest registration was lost.
+                hasLostWrites =
+                        isBehind || all.stream().anyMatch(each -> each.id().equals(own.id()) && each.run() < own.run());
+                return hasAbandoned ? releaseAbandoned().thenReturn(all) : Mono.just(all);
+            });
+        });
+    }
+
+    private Mono<Void> releaseAbandoned() {
+        return script.call("release").repeat().takeUntil(reply -> !reply.flag()).then();
+    }
+
+    @Override
+    public boolean mayHaveLostWrites() {
+        return hasLostWrites;
+    }
+
+    @Override
+    public Mono<Void> expel(Replica replica) {
+        return script.call("remove", replica.id(), replica.run(), replica.renewals())
+                .then(releaseAbandoned());
+    }
+
+    @Override
+    public Mono<Void> leave() {
+        return Mono.fromSupplier(() -> self)
+                .flatMap(own -> script.call("remove", own.id(), own.run()))
+                .then(releaseAbandoned());
+    }
+
+    @Override
+    public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
+        List<Object> arguments = new ArrayList<>(List.of(
+                first.key(),
+                JobEncoding.time(first.progress().due()),
+                JobEncoding.body(first, data),
+                isDue,
+                overwrite));
+        if (data != null) {
+            arguments.add(data.toByteArray());
+        }
+        return script.call("create", arguments).map(ScriptReply::flag);
+    }
+
+    @Override
+    public Mono<NamedJob> get(String key) {
+        return script.call("get", key, ALL)
+                .flatMapIterable(StoredJob::allOf)
+                .singleOrEmpty()
+                .map(StoredJob::job);
+    }
+
+    @Override
+    public Mono<List<NamedJob>> list(String prefix) {
+        return Mono.defer(() -> {
+            AtomicLong bytes = new AtomicLong();
+            return script.jobs("list", "", prefix, ALL, ALL)
+                    .<NamedJob>handle((stored, sink) -> {
+                        if (bytes.addAndGet(stored.bytes()) > ListTooLongException.MAX_BYTES) {
+                            sink.error(new ListTooLongException());
+                        } else {
+                            sink.next(stored.job());
+                        }
+                    })
+                    .collectList();
+        });
+    }
+
+    @Override
+    public Mono<List<Trigger>> scan(String after, int limit) {
+        return script.jobs("list", after, "", limit, 0)
+                .take(limit)
+                .map(StoredJob::trigger)
+                .collectList();
+    }
+
+    @Override
+    public Mono<Void> delete(String key) {
+        return script.call("delete", key).then();
+    }
+
+    @Override
+    public Mono<Void> deleteAll(String prefix) {
+        return script.pages("deleteAll", "", List.of(prefix), reply -> reply).then();
+    }
+
+    @Override
+    public Mono<Claimed> claimDue(Instant now, int limit) {
+        return script.call("claimDue", JobEncoding.time(now), limit).map(reply -> {
+            String next = reply.text();
+            return new Claimed(triggers(StoredJob.allOf(reply)), next.isEmpty() ? null : JobEncoding.time(next));
+        });
+    }
+
+    @Override
+    public Mono<List<Trigger>> claimed() {
+        return script.jobs("claimed", "").collectList().map(RedisJobStore::triggers);
+    }
+
+    @Override
+    public Mono<List<Trigger>> claimParked(String target, int limit) {
+        return script.call("claimParked", target, limit).map(reply -> triggers(StoredJob.allOf(reply)));
+    }
+
+    private static List<Trigger> triggers(List<StoredJob> claimed) {
+        return claimed.stream()
+                .flatMap(job -> ifReadable(job.key(), job::trigger).stream())
+                .sorted(Comparator.comparing(trigger -> trigger.progress().due()))
+                .toList();
+    }
+
+    /** A damaged job must not stop the others. It stays claimed until this run ends. */
+    private static <T> Optional<T> ifReadable(String key, Supplier<T> reader) {
+        try {
+            return Optional.of(reader.get());
+        } catch (StoreException | IllegalArgumentException e) {
+            LOG.error("Job {} is not triggered: {} (cure: replace or delete it)", key, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Mono<List<String>> parkedTargets() {
+        return script.call("parkedTargets").map(reply -> {
+            List<String> targets = new ArrayList<>();
+            while (reply.hasNext()) {
+                targets.add(reply.text());
+            }
+            return targets;
+        });
+    }
+
+    @Override
+    public Mono<Void> park(Trigger trigger) {
+        return script.call("park", trigger.key(), JobEncoding.identity(trigger), trigger.target())
+                .then();
+    }
+
+    @Override
+    public Mono<List<Optional<Any>>> load(List<Trigger> triggers) {
+        return Flux.fromIterable(triggers)
+                .buffer(LOAD_BATCH)
+                .concatMap(this::loadBatch)
+                .concatMapIterable(data -> data)
+                .collectList();
+    }
+
+    private Mono<List<Optional<Any>>> loadBatch(List<Trigger> triggers) {
+        List<String> identities = triggers.stream()
+                .flatMap(trigger -> Stream.of(trigger.key(), JobEncoding.identity(trigger)))
+                .toList();
+        return script.call("load", identities).map(reply -> {
+            List<Optional<Any>> loaded = new ArrayList<>();
+            for (Trigger trigger : triggers) {
+                boolean isClaimed = reply.flag();
+                byte[] data = reply.bytes();
+                loaded.add(
+                        isClaimed
+                                ? ifReadable(
+                                        trigger.key(), () -> StoredJob.parseData(UnsafeByteOperations.unsafeWrap(data)))
+                                : Optional.empty());
+            }
+            return loaded;
+        });
+    }
+
+    @Override
+    public Mono<Void> finish(Trigger trigger, @Nullable NextAttempt next) {
+        return end("finish", trigger, next).then();
+    }
+
+    private Mono<ScriptReply> end(String operation, Trigger trigger, @Nullable NextAttempt next, Object... more) {
+        List<Object> arguments = new ArrayList<>(List.of(trigger.key(), JobEncoding.identity(trigger)));
+        arguments.addAll(List.of(more));
+        if (next != null) {
+            arguments.add(JobEncoding.time(next.at()));
+            arguments.add(JobEncoding.progress(trigger.generation(), next.progress()));
+        }
+        return script.call(operation, arguments);
+    }
+
+    @Override
+    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
+        return keep(trigger, trigger.generation(), next, now, reason)
+                .then(failed.trim(FailedJobs.prefixOf(trigger.job()), Retention.PER_APPLICATION, now));
+    }
+
+    private Mono<Void> keep(Trigger trigger, long id, @Nullable NextAttempt next, Instant now, String reason) {
+        return end(
+                        "fail",
+                        trigger,
+                        next,
+                        FailedJobs.prefixOf(trigger.job()),
+                        FailedJobs.key(trigger, id),
+                        JobEncoding.invertedTime(now),
+                        JobEncoding.identity(
+                                ThreadLocalRandom.current().nextLong(),
+                                0,
+                                trigger.progress().failures() + 1),
+                        FailedJobs.definition(trigger, reason).toByteArray())
+                .filter(ScriptReply::flag)
+                .flatMap(taken -> keep(trigger, id + 1, next, now, reason));
+    }
+
+    @Override
+    public FailedTriggerStore failedTriggers() {
+        return failed;
+    }
+}

@@ -1,0 +1,357 @@
+-- The jobs of one application. Every operation does a bounded amount of work.
+-- KEYS: jobs      a hash. By the key of a job: its queue, the byte 255, its time in the queue, its body (see JobEncoding)
+--       data      a hash of the data of those that have some
+--       names     a sorted set of the keys, for prefixes
+--       queues    a sorted set of entries: queue, the byte 255, time, key
+--       sizes     a hash of the bytes in each queue of failed triggers
+--       replicas  a hash. By id: run, renewals, address
+--       runs      a hash: 'last', the latest run, and for each registered one the number of its writes
+-- All scores are 0, so the sets are ordered by bytes; no text in UTF-8 has the byte 255.
+-- ARGV: the name of an operation, the caller's run, the highest number of writes that it has seen, the arguments of the operation.
+-- Returns a list of strings: the number of writes or 0, and the result.
+local jobs, data, names, queues, sizes, replicas, runs = unpack(KEYS)
+local run, seen = ARGV[2], tonumber(ARGV[3])
+
+local END = '\255'
+local SCHEDULED, OWN, PARKED, FAILED = 'scheduled', 'replica:' .. run, 'target:', 'failed:'
+local PAGE, PAGE_BYTES = 250, 1024 * 1024
+
+-- Before Redis 5, a script must ask for this to write after reading the clock.
+if redis.replicate_commands then redis.replicate_commands() end
+
+local reply = {'0'}
+
+local function add(...)
+  for _, value in ipairs({...}) do
+    -- Lua's own conversion keeps only 14 digits.
+    reply[#reply + 1] = type(value) == 'number' and string.format('%.0f', value) or value
+  end
+end
+
+-- Counts a step that the caller acts on. A failover or restart loses the latest writes, so if it has lost the step, then also the count.
+-- The count stays negative from then on.
+local function countWrite()
+  local count = tonumber(redis.call('HGET', runs, run))
+  if count then
+    reply[1] = count < seen and '-1' or string.format('%.0f', count + 1)
+    redis.call('HSET', runs, run, reply[1])
+  end
+end
+
+-- Jobs
+
+local function find(key)
+  local record = redis.call('HGET', jobs, key)
+  if not record then return nil end
+  local split = record:find(END, 1, true)
+  return {key = key, queue = record:sub(1, split - 1), at = record:sub(split + 1, split + 16), body = record:sub(split + 17)}
+end
+
+local function entry(job) return job.queue .. END .. job.at .. job.key end
+
+-- As ListTooLongException counts.
+local function size(job) return 200 + #job.body - 72 + tonumber(job.body:sub(65, 72), 16) end
+
+local function account(job, sign)
+  if job.queue:sub(1, #FAILED) == FAILED and redis.call('HINCRBY', sizes, job.queue, sign * size(job)) <= 0 then
+    redis.call('HDEL', sizes, job.queue)
+  end
+end
+
+local function dequeue(job)
+  redis.call('ZREM', queues, entry(job))
+  account(job, -1)
+end
+
+local function enqueue(job)
+  redis.call('ZADD', queues, 0, entry(job))
+  redis.call('HSET', jobs, job.key, job.queue .. END .. job.at .. job.body)
+  account(job, 1)
+end
+
+local function move(job, queue, at, body)
+  dequeue(job)
+  enqueue({key = job.key, queue = queue, at = at or job.at, body = body or job.body})
+end
+
+local function store(job, content, replaced)
+  if replaced then dequeue(replaced) end
+  redis.call('ZADD', names, 0, job.key)
+  enqueue(job)
+  if content then redis.call('HSET', data, job.key, content) elseif replaced then redis.call('HDEL', data, job.key) end
+end
+
+local function delete(job)
+  dequeue(job)
+  redis.call('ZREM', names, job.key)
+  redis.call('HDEL', jobs, job.key)
+  redis.call('HDEL', data, job.key)
+end
+
+-- The job of a trigger, if the caller has claimed it.
+local function claimed(key, identity)
+  local job = find(key)
+  return job and job.queue == OWN and job.body:sub(1, 32) == identity and job or nil
+end
+
+-- Ranges
+
+-- The job of an element of one of the sorted sets. One without a job, as after an eviction, is dropped.
+local function resolve(set, element)
+  local job = find(set == names and element or element:sub(element:find(END, 1, true) + 17))
+  if job and (set == names or entry(job) == element) then return job end
+  redis.call('ZREM', set, element)
+end
+
+local function first(set, from, to, limit) return redis.call('ZRANGEBYLEX', set, from, to, 'LIMIT', 0, limit) end
+
+local function named(prefix) return {set = names, from = '[' .. prefix, to = '(' .. prefix .. END} end
+
+-- Those before a time; all without one.
+local function queued(queue, before) return {set = queues, from = '[' .. queue .. END, to = '(' .. queue .. END .. (before or END)} end
+
+-- Visits a page of a range, and first adds the cursor of the next page to the reply: '' at the end.
+local function page(range, cursor, limit, visit)
+  limit = math.min(limit, PAGE)
+  local place, bytes = #reply + 1, 0
+  add('')
+  for i, element in ipairs(first(range.set, cursor == '' and range.from or '(' .. cursor, range.to, limit)) do
+    local job = resolve(range.set, element)
+    if job then
+      visit(job)
+      bytes = bytes + size(job)
+    end
+    if i == limit or bytes >= PAGE_BYTES then
+      reply[place] = element
+      return
+    end
+  end
+end
+
+-- The queues that have jobs and begin with a prefix. Reads one entry of each.
+local function queuesOf(prefix)
+  local found, from = {}, '[' .. prefix
+  while true do
+    local element = first(queues, from, '(' .. prefix .. END .. END, 1)[1]
+    if not element then return found end
+    found[#found + 1] = element:sub(1, element:find(END, 1, true) - 1)
+    from = '(' .. found[#found] .. END .. END
+  end
+end
+
+local operations = {}
+
+-- Replicas
+
+local function registration(id)
+  return (redis.call('HGET', replicas, id) or ''):match('^(%d+) (%d+) (.*)$')
+end
+
+-- The queues of runs that are not registered.
+local function abandoned()
+  local found = {}
+  for _, queue in ipairs(queuesOf('replica:')) do
+    if redis.call('HEXISTS', runs, queue:sub(9)) == 0 then found[#found + 1] = queue end
+  end
+  return found
+end
+
+function operations.join(id, address)
+  local time = redis.call('TIME')
+  -- With the clock, runs keep growing when the server loses its data.
+  add(math.max((tonumber(redis.call('HGET', runs, 'last')) or 0) + 1, time[1] * 1000000 + time[2]))
+  local earlier = registration(id)
+  redis.call('HSET', replicas, id, reply[2] .. ' 0 ' .. address)
+  redis.call('HSET', runs, 'last', reply[2], reply[2], 0)
+  if earlier then redis.call('HDEL', runs, earlier) end
+end
+
+function operations.renew(id)
+  local stored = redis.call('HMGET', runs, 'last', run)
+  local isLost = (tonumber(stored[1]) or 0) < tonumber(run) or (tonumber(stored[2]) or seen) < seen
+  add(isLost and 1 or 0, #abandoned())
+  local all = redis.call('HGETALL', replicas)
+  for i = 1, #all, 2 do
+    local itsRun, renewals, address = all[i + 1]:match('^(%d+) (%d+) (.*)$')
+    add(all[i], itsRun, address, renewals)
+    if all[i] == id and itsRun == run then
+      redis.call('HSET', replicas, id, run .. ' ' .. (renewals + 1) .. ' ' .. address)
+    end
+  end
+end
+
+-- Without renewals, whatever their number.
+function operations.remove(id, itsRun, renewals)
+  local foundRun, foundRenewals = registration(id)
+  if foundRun == itsRun and foundRenewals == (renewals or foundRenewals) then
+    redis.call('HDEL', replicas, id)
+    redis.call('HDEL', runs, itsRun)
+  end
+end
+
+-- Returns a page of abandoned triggers to the scheduled ones. The result is whether there were any.
+function operations.release()
+  local queue = abandoned()[1]
+  add(queue and 1 or 0)
+  if queue then page(queued(queue), '', PAGE, function(job) move(job, SCHEDULED) end) end
+end
+
+-- Reading and writing
+
+function operations.create(key, at, body, isDue, overwrite, content)
+  local replaced = find(key)
+  if replaced and overwrite == 'false' then return add(0) end
+  store({key = key, queue = isDue == 'true' and OWN or SCHEDULED, at = at, body = body}, content, replaced)
+  if isDue == 'true' then countWrite() end
+  add(1)
+end
+
+-- With this many bytes of its data.
+local function describe(job, dataBytes)
+  local content = dataBytes > 0 and redis.call('HGET', data, job.key)
+  add(job.key, job.at, job.body, content and 1 or 0, content and content:sub(1, dataBytes) or '')
+end
+
+local function describer(dataBytes) return function(job) describe(job, tonumber(dataBytes)) end end
+
+function operations.get(key, dataBytes)
+  local job = find(key)
+  if job then describe(job, tonumber(dataBytes)) end
+end
+
+function operations.list(cursor, prefix, limit, dataBytes) page(named(prefix), cursor, limit, describer(dataBytes)) end
+
+function operations.delete(key)
+  local job = find(key)
+  if job then delete(job) end
+end
+
+function operations.deleteAll(cursor, prefix) page(named(prefix), cursor, PAGE, delete) end
+
+-- Triggers
+
+local function claim(range, limit)
+  local elements = first(queues, range.from, range.to, limit)
+  for _, element in ipairs(elements) do
+    local job = resolve(queues, element)
+    if job then
+      move(job, OWN)
+      describe(job, 0)
+    end
+  end
+  if #elements > 0 then countWrite() end
+end
+
+-- The result begins with the time of the next one, or ''.
+function operations.claimDue(now, limit)
+  add('')
+  claim(queued(SCHEDULED, now .. END), limit)
+  local all = queued(SCHEDULED)
+  reply[2] = (first(queues, all.from, all.to, 1)[1] or ''):sub(#SCHEDULED + 2, #SCHEDULED + 17)
+end
+
+function operations.claimParked(target, limit) claim(queued(PARKED .. target), limit) end
+
+function operations.claimed(cursor) page(queued(OWN), cursor, PAGE, describer(0)) end
+
+function operations.parkedTargets()
+  for _, queue in ipairs(queuesOf(PARKED)) do add(queue:sub(#PARKED + 1)) end
+end
+
+function operations.park(key, identity, target)
+  local job = claimed(key, identity)
+  if job then move(job, PARKED .. target) end
+  countWrite()
+end
+
+-- The arguments are pairs of key and identity.
+function operations.load(...)
+  local triggers, isDropped = {...}, false
+  for i = 1, #triggers, 2 do
+    local job = claimed(triggers[i], triggers[i + 1])
+    add(job and 1 or 0, job and redis.call('HGET', data, job.key) or '')
+    isDropped = isDropped or not job
+  end
+  if isDropped then countWrite() end
+end
+
+-- Without a time, the job ends. The progress is the first 48 characters of its body.
+local function finish(job, at, progress)
+  if at then move(job, SCHEDULED, at, progress .. job.body:sub(49)) else delete(job) end
+end
+
+function operations.finish(key, identity, at, progress)
+  local job = claimed(key, identity)
+  if job then finish(job, at, progress) end
+  countWrite()
+end
+
+-- Failed triggers. Their times are inverted, so the newest is the first.
+
+-- The result is whether a pending retry has the key for the copy; nothing is changed then.
+function operations.fail(key, identity, prefix, keptKey, failedAt, keptIdentity, definition, at, progress)
+  local job = claimed(key, identity)
+  if job then
+    local earlier, queue = find(keptKey), FAILED .. prefix
+    if keptKey ~= key and earlier and earlier.queue ~= queue then return add(1) end
+    local body = keptIdentity .. job.body:sub(33, 72) .. definition
+    store({key = keptKey, queue = queue, at = failedAt, body = body}, redis.call('HGET', data, key), earlier)
+    if keptKey ~= key then finish(job, at, progress) end
+  end
+  countWrite()
+  add(0)
+end
+
+function operations.countFailed(prefix, tooOld)
+  local range = queued(FAILED .. prefix, tooOld)
+  add(redis.call('ZLEXCOUNT', queues, range.from, range.to))
+end
+
+function operations.listFailed(cursor, prefix, tooOld, limit, dataBytes)
+  page(queued(FAILED .. prefix, tooOld), cursor, limit, describer(dataBytes))
+end
+
+-- Visits a page of all, or the one with an id. The result is the cursor, and how many.
+local function changeFailed(cursor, prefix, tooOld, id, change)
+  local range, count = queued(FAILED .. prefix, tooOld), 0
+  local function visit(job)
+    change(job)
+    count = count + 1
+  end
+  if id then
+    local job = find(prefix .. id)
+    if job and job.queue == FAILED .. prefix and first(queues, '[' .. entry(job), range.to, 1)[1] then visit(job) end
+    add('')
+  else
+    page(range, cursor, PAGE, visit)
+  end
+  add(count)
+end
+
+function operations.retry(cursor, prefix, tooOld, now, id)
+  changeFailed(cursor, prefix, tooOld, id, function(job)
+    move(job, SCHEDULED, now, job.body:sub(1, 24) .. '00000000' .. job.body:sub(33))
+  end)
+end
+
+function operations.discard(cursor, prefix, tooOld, id) changeFailed(cursor, prefix, tooOld, id, delete) end
+
+-- The result is how many were deleted, and whether more may follow.
+function operations.trim(prefix, tooOld, maxCount, maxBytes)
+  local deleted = 0
+  for _, queue in ipairs(queuesOf(FAILED .. prefix)) do
+    local all = queued(queue)
+    local count = redis.call('ZLEXCOUNT', queues, all.from, all.to)
+    local kept = math.min(maxCount, redis.call('ZLEXCOUNT', queues, all.from, queued(queue, tooOld).to))
+    while count > kept or (count > 1 and (tonumber(redis.call('HGET', sizes, queue)) or 0) > tonumber(maxBytes)) do
+      if deleted == PAGE then return add(deleted, 1) end
+      local oldest = resolve(queues, redis.call('ZREVRANGEBYLEX', queues, all.to, all.from, 'LIMIT', 0, 1)[1])
+      if oldest then delete(oldest) end
+      count, deleted = count - 1, deleted + 1
+    end
+  end
+  add(deleted, 0)
+end
+
+operations[ARGV[1]](unpack(ARGV, 4))
+return reply

@@ -6,10 +6,14 @@ import dev.inlay.state.StateClient;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 
 @SpringBootConfiguration
@@ -42,6 +46,12 @@ class Ledger {
             state.save(id, "booked");
             afterwards.run();
         }
+    }
+
+    @Bean(defaultCandidate = false)
+    @ConditionalOnProperty("ledger.second-database")
+    JdbcTransactionManager secondManager(@Value("${ledger.second-database}") String url) {
+        return new JdbcTransactionManager(new DriverManagerDataSource(url));
     }
 
     /** Lazy, because only the application with JPA can have it. */

@@ -68,6 +68,7 @@ final class RunningLedger implements AutoCloseable {
                 "--inlay.isolated=true",
                 "--inlay.state.transactional=true",
                 "--inlay.components.statestore.type=state.postgresql",
+                "--inlay.components.statestore.metadata.actorStateStore=true",
                 "--inlay.components.statestore.init-timeout=60s",
                 "--inlay.components.statestore.version=" + version));
         arguments.addAll(List.of(properties));
@@ -82,6 +83,10 @@ final class RunningLedger implements AutoCloseable {
 
     <T> T bean(Class<T> type) {
         return context.getBean(type);
+    }
+
+    TransactionTemplate secondDatabase() {
+        return new TransactionTemplate(context.getBean("secondManager", PlatformTransactionManager.class));
     }
 
     <T> Mono<T> inTransaction(Mono<T> work) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.example.ledger.Accounts.Account;
 import com.example.ledger.RunningLedger.Driver;
+import dev.inlay.actor.ActorClient;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.StateError;
 import dev.inlay.state.EtagMismatchException;
@@ -297,6 +298,23 @@ class TransactionalStateTests {
                 .hasMessageContaining("another server, database or search path (cure:");
     }
 
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void the_state_of_an_actor_takes_no_part(RunningLedger ledger) {
+        Mono<Integer> increment =
+                Mono.defer(ledger.bean(ActorClient.class).proxy(CounterActor.Counter.class, "1")::increment);
+
+        // The second call finds the actor active, so nothing moves it to another thread.
+        rollBack(ledger, increment);
+        rollBack(ledger, increment);
+
+        assertThat(ledger.admin.queryForList(
+                        "select " + (ledger.isV1 ? "value::text" : "encode(value, 'escape')")
+                                + " from state where key like 'ledger||Counter||1||%'",
+                        String.class))
+                .contains("2");
+    }
+
     @Test
     void concurrent_calls_share_a_reactive_transaction() {
         RunningLedger ledger = ledger("R2DBC_v2");
@@ -444,14 +462,45 @@ class TransactionalStateTests {
     }
 
     @Test
-    void a_store_in_another_database_or_of_another_type_is_refused_in_a_transaction() {
-        String elsewhere = "--inlay.components.statestore.metadata.connectionString=postgres://postgres@localhost:"
-                + server.getPort() + "/postgres";
-        try (RunningLedger ledger = new RunningLedger(server, "elsewhere", Driver.JDBC, "v2", elsewhere)) {
+    void the_timeout_of_the_transaction_ends_a_wait_for_a_lock() {
+        RunningLedger ledger = ledger("JDBC_v2");
+        DefaultTransactionDefinition brief =
+                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        brief.setTimeout(1);
+        Mono<Void> save = ledger.state.save("locked", 1);
+
+        assertThatThrownBy(() -> rollBack(ledger, save.then(ledger.inTransaction(brief, save))))
+                .isInstanceOf(StateStoreException.class);
+        assertThat(ledger.hasStatementThatWaitsForLock()).isFalse();
+    }
+
+    @Test
+    void only_a_transaction_in_the_database_of_the_store_is_accepted() {
+        try (RunningLedger ledger = new RunningLedger(
+                server,
+                "elsewhere",
+                Driver.JDBC,
+                "v2",
+                "--inlay.components.statestore.metadata.connectionString=postgres://postgres@localhost:"
+                        + server.getPort() + "/postgres",
+                "--ledger.second-database=" + server.getJdbcUrl("postgres", "postgres"))) {
             assertThatThrownBy(() -> rollBack(ledger, ledger.state.save("lost", 1)))
                     .hasMessageContaining("another server, database or search path (cure:");
+
+            ledger.secondDatabase()
+                    .executeWithoutResult(status -> rollBack(ledger, ledger.state.save("of the outer", 1)));
+            ledger.secondDatabase().executeWithoutResult(status -> {
+                ledger.inTransaction(ledger.state.save("lost", 1)).block();
+                status.setRollbackOnly();
+            });
+
+            assertThat(ledger.hasValue("of the outer")).isTrue();
             assertThat(ledger.hasValue("lost")).isFalse();
         }
+    }
+
+    @Test
+    void a_store_of_another_type_is_refused_in_a_transaction() {
         try (RunningLedger ledger = new RunningLedger(
                 server,
                 "in_memory",

@@ -27,7 +27,6 @@ import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.middleware.Pipelines;
 import dev.inlay.peer.GrpcProxy;
-import dev.inlay.peer.HostAddress;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.NameResolution;
 import dev.inlay.peer.NameResolver;
@@ -46,17 +45,13 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
@@ -65,25 +60,22 @@ import reactor.netty.resources.LoopResources;
  * Creates the parts of the runtime and manages their lifecycle.
  *
  * <p>Invariants: components and clients exist from the beginning. The internal port is open only between {@link #serve}
- * and {@link #stopServing}; {@link #serving} holds its state.
+ * and {@link #stopServing}.
  */
 final class DefaultInlayRuntime implements InlayRuntime {
-
-    private static final Logger LOG = LoggerFactory.getLogger(InlayRuntime.class);
 
     /** The timeout for closing the event loops. They close immediately if nothing uses them. */
     private static final Duration EVENT_LOOPS_TIMEOUT = Duration.ofSeconds(2);
 
     private final RuntimeOptions options;
     private final ComponentRegistry registry;
-    private final @Nullable ComponentHandle<NameResolver> nameResolver;
     private final @Nullable Cluster cluster;
     private final LoopResources loops;
     private final boolean ownsLoops;
     private final PeerTransport transport;
     private final Telemetry telemetry;
     private final TimeSource time;
-    private final HostAddress host;
+    private final InternalPort port;
     private final JobScheduler scheduler;
     private final Runnable renewPolicies;
     private final BlockInstances blocks;
@@ -94,8 +86,6 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final Readiness.Part runtimeReady;
     private final @Nullable HotReload hotReload;
     private final GrpcProxy proxy;
-    private final AtomicReference<@Nullable Serving> serving = new AtomicReference<>();
-    private final ReservedPort reservedPort = new ReservedPort();
 
     /** Cached, so that a delivery that does not end is awaited only once. */
     private final Mono<Void> inboundDrained =
@@ -103,14 +93,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     private final Mono<Void> inboundEnd = Mono.defer(this::endInboundInTime).cache();
 
-    private volatile Mono<Void> portClosed = Mono.empty();
     private volatile RuntimePlan plan;
     private volatile @Nullable AppChannel channel;
     private volatile boolean started;
     private volatile boolean isServeRequested;
-
-    /** The open internal port. */
-    private record Serving(PeerServer server, PeerAddress address) {}
 
     static DefaultInlayRuntime of(InlayRuntimes.Builder builder) {
         return new DefaultInlayRuntime(builder, new StartManifests(builder, builder.initialManifests()));
@@ -123,17 +109,17 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.loops = builder.loops == null ? LoopResources.create("inlay") : builder.loops;
         this.registry = new ComponentRegistry(plan.components());
         registry.setInvalid(manifests.ignored());
-        this.nameResolver = plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
+        ComponentHandle<NameResolver> nameResolver =
+                plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
         this.telemetry = builder.effectiveTelemetry();
         this.time = builder.time;
         this.cluster = builder.cluster == null ? null : cluster(builder.cluster);
         this.credentials = cluster == null ? builder.credentials : cluster.credentials();
         this.readiness = builder.readiness;
         this.runtimeReady = readiness.part("runtime");
-        this.access = plan.access();
-        this.host = HostAddress.find(name -> name.equals(HostAddress.HOST_IP_VARIABLE)
-                ? configuredAddress(builder)
-                : builder.environment.apply(name));
+        // With the application's own keys, a member may have no identity.
+        this.access = cluster == null ? plan.access() : plan.access().requiringIdentity();
+        this.port = new InternalPort(options, builder.environment, nameResolver, cluster);
         this.transport = new PeerTransport(
                 loops, credentials, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
         if (cluster != null) {
@@ -160,7 +146,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         () -> channel,
                         builder.disabledInitEndpoints,
                         Pipelines.of(plan.manifests().configuration(), registry).app(),
-                        new RemoteApps(options.app(), host, transport, resolution, builder.time),
+                        new RemoteApps(options.app(), port.host(), transport, resolution, builder.time),
                         scheduler,
                         actorServices(builder),
                         options.maxBodySize()));
@@ -174,7 +160,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private Cluster cluster(ClusterSettings settings) {
         ComponentHandle<ClusterStore> store = Objects.requireNonNull(
                 registry.find(ClusterStore.class, settings.store().name()));
-        return new Cluster(settings, options.app(), store, time);
+        return new Cluster(settings, options.app(), plan.access().trustDomain(), store, time);
     }
 
     private @Nullable Placement placement(InlayRuntimes.Builder builder) {
@@ -196,7 +182,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 new RemoteActors(options.app(), transport, builder.codec, options.maxBodySize()),
                 () -> {
                     PeerAddress address = internalAddress();
-                    return address == null ? new PeerAddress(host.address(), 0) : address;
+                    return address == null ? new PeerAddress(port.host().address(), 0) : address;
                 },
                 readiness);
     }
@@ -221,25 +207,6 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 current.manifests().resources(ResourceKind.RESILIENCY).stream()
                         .map(Resource::name)
                         .toList());
-    }
-
-    /**
-     * The address for other instances, from the options or the environment. An instance that listens on one address
-     * only can be reached only there. Null to detect the address.
-     */
-    private static @Nullable String configuredAddress(InlayRuntimes.Builder builder) {
-        String configured = builder.options.hostAddress();
-        String chosen = configured == null ? builder.environment.apply(HostAddress.HOST_IP_VARIABLE) : configured;
-        if (chosen != null && !chosen.isBlank()) {
-            return chosen;
-        }
-        String listen = builder.options.internalListenAddress();
-        return listen.isEmpty() || isWildcard(listen) ? null : listen;
-    }
-
-    private static boolean isWildcard(String address) {
-        InetAddress resolved = new InetSocketAddress(address, 0).getAddress();
-        return resolved != null && resolved.isAnyLocalAddress();
     }
 
     private static String version() {
@@ -269,10 +236,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public Mono<Void> start() {
-        return Mono.fromRunnable(() -> reservedPort.reserve(listenAddress()))
+        return Mono.fromRunnable(port::reserve)
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(Mono.fromRunnable(scheduler::start), registry.start(), transport.prepare()))
                 .then(inCluster(Cluster::join))
+                .doOnError(failure -> port.release())
                 .doOnSuccess(done -> {
                     started = true;
                     if (hotReload != null) {
@@ -290,53 +258,31 @@ final class DefaultInlayRuntime implements InlayRuntime {
     @Override
     public Mono<Void> serve(@Nullable AppChannel application) {
         return Mono.defer(() -> {
-            if (serving.get() != null) {
+            if (port.address() != null) {
                 return Mono.empty();
             }
             isServeRequested = true;
             channel = application;
-            PeerServer server = new PeerServer(
-                    options.app(),
-                    listenAddress(),
-                    () -> channel,
-                    loops,
-                    credentials,
-                    options.maxBodySize(),
-                    access,
-                    blocks.client(IncomingActorCalls.class),
-                    telemetry,
-                    time,
-                    proxy);
-            reservedPort.release();
-            return server.start().flatMap(port -> {
-                PeerAddress address = new PeerAddress(host.address(), port);
-                serving.set(new Serving(server, address));
+            return port.open(this::server, () -> {
                 readinessChanged();
-                LOG.info("Internal gRPC server is running on {}", address);
                 blocks.portOpened();
-                return inCluster(members -> members.nameResolver().register(options.app(), address))
-                        .then(register(address));
             });
         });
     }
 
-    /** If the address for other instances is a loopback address, the port listens only there. */
-    private InetSocketAddress listenAddress() {
-        String configured = options.internalListenAddress();
-        if (!configured.isEmpty()) {
-            return new InetSocketAddress(configured, options.internalGrpcPort());
-        }
-        InetSocketAddress announced = new InetSocketAddress(host.address(), options.internalGrpcPort());
-        InetAddress address = announced.getAddress();
-        return address != null && address.isLoopbackAddress()
-                ? announced
-                : new InetSocketAddress(options.internalGrpcPort());
-    }
-
-    private Mono<Void> register(PeerAddress address) {
-        return nameResolver == null
-                ? Mono.empty()
-                : nameResolver.whenReady().flatMap(resolver -> resolver.register(options.app(), address));
+    private PeerServer server(InetSocketAddress listen) {
+        return new PeerServer(
+                options.app(),
+                listen,
+                () -> channel,
+                loops,
+                credentials,
+                options.maxBodySize(),
+                access,
+                blocks.client(IncomingActorCalls.class),
+                telemetry,
+                time,
+                proxy);
     }
 
     @Override
@@ -351,25 +297,13 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public Mono<Void> drain() {
-        return Mono.when(inboundDrained, Mono.defer(this::closePort));
+        // Calls from other applications end at the same time as deliveries to this one, so both have the full period.
+        return Mono.when(inboundDrained, Mono.defer(() -> port.close(this::readinessChanged)));
     }
 
     @Override
     public Mono<Void> stopServing() {
         return drain().then(inboundEnd);
-    }
-
-    /** Calls from other applications end at the same time as deliveries to this one, so both have the full period. */
-    private Mono<Void> closePort() {
-        Serving open = serving.getAndSet(null);
-        if (open != null) {
-            readinessChanged();
-            portClosed = Mono.when(unregister(), inCluster(members -> members.nameResolver()
-                            .unregister()))
-                    .then(open.server().stop(options.gracePeriod()))
-                    .cache();
-        }
-        return portClosed;
     }
 
     private Mono<Void> drainInboundInTime() {
@@ -380,22 +314,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
         return blocks.endInbound().timeout(options.gracePeriod(), Mono.empty(), time.scheduler());
     }
 
-    private Mono<Void> unregister() {
-        NameResolver resolver = nameResolver == null ? null : nameResolver.ifReady();
-        return resolver == null
-                ? Mono.empty()
-                : resolver.unregister().onErrorResume(error -> {
-                    LOG.warn(
-                            "{} could not be unregistered from name resolution: {}", options.app(), error.getMessage());
-                    return Mono.empty();
-                });
-    }
-
     @Override
     public Mono<Void> stop() {
         return stopServing()
                 .doFirst(this::stopReloading)
-                .doFirst(reservedPort::release)
+                .doFirst(port::release)
                 // Not earlier: a kept-alive connection to an ingress address may send a last request until the API has
                 // stopped.
                 .doOnTerminate(() -> channel = null)
@@ -456,7 +379,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public boolean isReady() {
-        return started && (serving.get() != null || !isServeRequested);
+        return started && (port.address() != null || !isServeRequested);
     }
 
     @Override
@@ -466,7 +389,6 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public @Nullable PeerAddress internalAddress() {
-        Serving open = serving.get();
-        return open == null ? null : open.address();
+        return port.address();
     }
 }

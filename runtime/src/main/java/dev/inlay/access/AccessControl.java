@@ -18,6 +18,9 @@ public interface AccessControl {
     /** The verb of gRPC calls, which have none. */
     String NO_VERB = "NONE";
 
+    /** The trust domain of an application whose Configuration names none; Dapr's default. */
+    String DEFAULT_TRUST_DOMAIN = "public";
+
     /**
      * Whether a call is allowed.
      *
@@ -27,6 +30,18 @@ public interface AccessControl {
      * @param verb the HTTP verb, or {@link #NO_VERB}
      */
     boolean isAllowed(@Nullable SpiffeId caller, String operation, String verb);
+
+    /**
+     * The same, but if there are policies, it rejects callers without an identity: a policy might have denied their calls.
+     */
+    default AccessControl requiringIdentity() {
+        return this;
+    }
+
+    /** The trust domain of this application's own identity. */
+    default String trustDomain() {
+        return DEFAULT_TRUST_DOMAIN;
+    }
 
     /** The error text for a rejected call; Dapr's text. */
     static String denialMessage(@Nullable SpiffeId caller, String operation, String verb) {

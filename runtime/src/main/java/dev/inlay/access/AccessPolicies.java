@@ -29,6 +29,7 @@ final class AccessPolicies implements AccessControl {
     private final boolean isHttp;
     private final boolean allowsByDefault;
     private final Map<SpiffeId, Policy> policies;
+    private final String trustDomain;
 
     /**
      * The policy for one caller.
@@ -37,7 +38,9 @@ final class AccessPolicies implements AccessControl {
      */
     private record Policy(@Nullable Boolean allowsByDefault, OperationTree operations) {}
 
-    private AccessPolicies(boolean isHttp, boolean allowsByDefault, Map<SpiffeId, Policy> policies) {
+    private AccessPolicies(
+            boolean isHttp, boolean allowsByDefault, Map<SpiffeId, Policy> policies, String trustDomain) {
+        this.trustDomain = trustDomain.isEmpty() ? DEFAULT_TRUST_DOMAIN : trustDomain;
         this.isHttp = isHttp;
         this.allowsByDefault = allowsByDefault;
         this.policies = Map.copyOf(policies);
@@ -65,7 +68,11 @@ final class AccessPolicies implements AccessControl {
         if (allowsByDefault == null && !policies.isEmpty()) {
             LOG.warn("accessControl has no defaultAction, so calls that no policy allows are denied");
         }
-        return new AccessPolicies(isHttp, allowsByDefault == null ? policies.isEmpty() : allowsByDefault, policies);
+        return new AccessPolicies(
+                isHttp,
+                allowsByDefault == null ? policies.isEmpty() : allowsByDefault,
+                policies,
+                fields.text("trustDomain"));
     }
 
     private static Policy policy(ManifestFields fields, boolean isHttp) {
@@ -113,6 +120,18 @@ final class AccessPolicies implements AccessControl {
             decision = policy.allowsByDefault();
         }
         return decision == null ? allowsByDefault : decision;
+    }
+
+    @Override
+    public AccessControl requiringIdentity() {
+        return policies.isEmpty()
+                ? this
+                : (caller, operation, verb) -> caller != null && isAllowed(caller, operation, verb);
+    }
+
+    @Override
+    public String trustDomain() {
+        return trustDomain;
     }
 
     private static String lower(String text) {

@@ -1,10 +1,11 @@
 package dev.inlay.identity;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.identity.internal.FullHandshakeTrust;
+import dev.inlay.identity.internal.TlsContexts;
 import dev.inlay.time.TimeSource;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
-import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.netty.NettySslContextServerCredentials;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -12,11 +13,9 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import java.time.Duration;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
 /**
@@ -29,18 +28,24 @@ import javax.net.ssl.TrustManager;
 @InternalApi
 public final class IdentityTls {
 
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-
-    /** A resumed session does not check certificates again, so its lifetime is limited. */
-    private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(5);
-
     private final WorkloadIdentity identity;
     private final TimeSource time;
+    private final boolean resumesSessions;
 
     /** Uses the given identity. */
     public IdentityTls(WorkloadIdentity identity, TimeSource time) {
+        this(identity, time, true);
+    }
+
+    private IdentityTls(WorkloadIdentity identity, TimeSource time, boolean resumesSessions) {
         this.identity = identity;
         this.time = time;
+        this.resumesSessions = resumesSessions;
+    }
+
+    /** The same, but every connection checks the certificates, so that a trust anchor that is removed admits nobody any more. */
+    public IdentityTls withoutResumption() {
+        return new IdentityTls(identity, time, false);
     }
 
     /** Describes the current certificate, for messages. */
@@ -57,7 +62,7 @@ public final class IdentityTls {
     public ChannelCredentials client(Predicate<? super SpiffeId> server) {
         return client(SslContextBuilder.forClient()
                 .keyManager(new IdentityKeyManager(identity::current))
-                .trustManager(new IdentityTrustManager(identity::anchors, server, time)));
+                .trustManager(trust(server)));
     }
 
     /**
@@ -78,15 +83,15 @@ public final class IdentityTls {
      */
     public ServerCredentials server(Predicate<? super SpiffeId> client) {
         SslContextBuilder builder = SslContextBuilder.forServer(new IdentityKeyManager(identity::current))
-                .trustManager(new IdentityTrustManager(identity::anchors, client, time))
+                .trustManager(trust(client))
                 .clientAuth(ClientAuth.REQUIRE);
-        return NettySslContextServerCredentials.create(build(GrpcSslContexts.configure(builder, SslProvider.JDK)));
+        return NettySslContextServerCredentials.create(TlsContexts.forGrpc(builder));
     }
 
     /** Credentials for gRPC servers that do not request client certificates, such as sentry. */
     public ServerCredentials serverWithoutClientAuth() {
         SslContextBuilder builder = SslContextBuilder.forServer(new IdentityKeyManager(identity::current));
-        return NettySslContextServerCredentials.create(build(GrpcSslContexts.configure(builder, SslProvider.JDK)));
+        return NettySslContextServerCredentials.create(TlsContexts.forGrpc(builder));
     }
 
     /** @deprecated use {@link #serverWithoutClientAuth} */
@@ -97,7 +102,7 @@ public final class IdentityTls {
 
     /** The TLS context for an HTTPS server (HTTP/1.1) that does not request client certificates, such as a webhook. */
     public SslContext httpsServer() {
-        return build(SslContextBuilder.forServer(new IdentityKeyManager(identity::current))
+        return TlsContexts.build(SslContextBuilder.forServer(new IdentityKeyManager(identity::current))
                 .sslProvider(SslProvider.JDK));
     }
 
@@ -109,26 +114,19 @@ public final class IdentityTls {
      */
     public SSLEngine engine(boolean client, Predicate<? super SpiffeId> peer) {
         KeyManager own = new IdentityKeyManager(identity::current);
-        TrustManager trust = new IdentityTrustManager(identity::anchors, peer, time);
         SslContextBuilder builder = client
                 ? SslContextBuilder.forClient().keyManager(own)
                 : SslContextBuilder.forServer(own).clientAuth(ClientAuth.REQUIRE);
-        return build(builder.sslProvider(SslProvider.JDK).trustManager(trust))
+        return TlsContexts.build(builder.sslProvider(SslProvider.JDK).trustManager(trust(peer)))
                 .newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 
-    private static ChannelCredentials client(SslContextBuilder builder) {
-        return NettySslContextChannelCredentials.create(build(GrpcSslContexts.configure(builder, SslProvider.JDK)));
+    private TrustManager trust(Predicate<? super SpiffeId> accepted) {
+        IdentityTrustManager trust = new IdentityTrustManager(identity::anchors, accepted, time);
+        return resumesSessions ? trust : new FullHandshakeTrust(trust);
     }
 
-    private static SslContext build(SslContextBuilder builder) {
-        try {
-            SslContext context = builder.protocols(PROTOCOLS).build();
-            context.sessionContext().setSessionTimeout((int) SESSION_TIMEOUT.toSeconds());
-            return context;
-        } catch (SSLException e) {
-            throw new IllegalStateException(
-                    "this JVM does not support TLS: " + e.getMessage() + " (expected: TLS 1.2 or 1.3)", e);
-        }
+    private static ChannelCredentials client(SslContextBuilder builder) {
+        return NettySslContextChannelCredentials.create(TlsContexts.forGrpc(builder));
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.identity;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.identity.internal.Der;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

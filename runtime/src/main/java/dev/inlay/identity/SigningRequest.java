@@ -1,5 +1,6 @@
 package dev.inlay.identity;
 
+import dev.inlay.identity.internal.Der;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.Signature;

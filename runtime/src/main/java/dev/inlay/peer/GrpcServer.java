@@ -40,6 +40,7 @@ public final class GrpcServer {
     private final String name;
     private final SocketAddress address;
     private final Server server;
+    private final AcceptedConnections connections = new AcceptedConnections();
 
     /**
      * Creates the server without starting it.
@@ -67,11 +68,11 @@ public final class GrpcServer {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
                 .bossEventLoopGroup(eventLoops.acceptors())
                 .workerEventLoopGroup(eventLoops.servers())
-                .channelFactory(DataFrameCopier.addTo(HandshakeFailureLogger.channelFactory(
+                .channelFactory(connections.addTo(DataFrameCopier.addTo(HandshakeFailureLogger.channelFactory(
                         address instanceof DomainSocketAddress
                                 ? eventLoops.serverDomainSocketChannel()
                                 : eventLoops.serverChannel(),
-                        time)))
+                        time))))
                 .directExecutor()
                 .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -111,6 +112,11 @@ public final class GrpcServer {
      */
     public Mono<Void> stop(Duration gracePeriod) {
         return Mono.<Void>fromRunnable(() -> stopBlocking(gracePeriod)).subscribeOn(Schedulers.boundedElastic());
+    }
+
+    /** Makes all clients connect again. Their calls in progress can finish. */
+    void closeConnections() {
+        connections.close();
     }
 
     private void stopBlocking(Duration gracePeriod) {

@@ -83,7 +83,7 @@ final class HandshakeFailureLogger extends ChannelInboundHandlerAdapter {
             return "the certificate of this program";
         }
         SpiffeId id = PeerIdentity.of(own);
-        return "the certificate of this program, '" + id + "', valid until "
-                + own.getNotAfter().toInstant();
+        return "the certificate of this program, '" + (id == null ? own.getSubjectX500Principal() : id)
+                + "', valid until " + own.getNotAfter().toInstant();
     }
 }

@@ -9,6 +9,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
+import reactor.core.publisher.Flux;
 
 /**
  * The TLS credentials for connections between instances. They are read for each new connection, so certificates can be
@@ -41,6 +42,11 @@ public interface PeerCredentials {
      * @param service its name in its certificate, as {@code dapr-placement}
      */
     ChannelCredentials forService(String service);
+
+    /** Emits whenever certificates that were accepted are no longer trusted, so that callers must authenticate again. Never fails. */
+    default Flux<?> revocations() {
+        return Flux.never();
+    }
 
     /** Describes the certificate of this program, for messages. */
     default String describe() {

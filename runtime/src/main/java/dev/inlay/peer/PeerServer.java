@@ -14,6 +14,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.LoopResources;
 
@@ -27,6 +29,8 @@ import reactor.netty.resources.LoopResources;
 public final class PeerServer {
 
     private final GrpcServer server;
+    private final PeerCredentials credentials;
+    private final Disposable.Swap revocations = Disposables.swap();
 
     /**
      * Creates the server of an instance without actors, without starting it.
@@ -71,6 +75,7 @@ public final class PeerServer {
             TimeSource time,
             @Nullable GrpcProxy proxy) {
         LocalApplication application = new LocalApplication(app, channel, access, telemetry);
+        this.credentials = credentials;
         this.server = new GrpcServer(
                 "the internal gRPC port",
                 listen,
@@ -90,7 +95,10 @@ public final class PeerServer {
      * @return the port; fails with {@link IllegalStateException} if it is in use
      */
     public Mono<Integer> start() {
-        return server.start().map(address -> ((InetSocketAddress) address).getPort());
+        return server.start()
+                .doFirst(
+                        () -> revocations.update(credentials.revocations().subscribe(any -> server.closeConnections())))
+                .map(address -> ((InetSocketAddress) address).getPort());
     }
 
     /**
@@ -98,7 +106,7 @@ public final class PeerServer {
      * the port is closed. Can be called again.
      */
     public Mono<Void> stop(Duration gracePeriod) {
-        return server.stop(gracePeriod);
+        return server.stop(gracePeriod).doFirst(revocations::dispose);
     }
 
     /** An instance without actors. */

@@ -34,7 +34,7 @@ final class TlsFailure {
             if (cause instanceof SSLException && message.contains(ALERT)) {
                 return "does not accept " + own + ": TLS alert "
                         + message.substring(message.indexOf(ALERT) + ALERT.length())
-                        + " (expected: certificates of the same sentry; see the log of the other side)";
+                        + " (expected: certificates of the same sentry or cluster; see the log of the other side)";
             }
             cause = cause.getCause();
         }

@@ -21,10 +21,15 @@ public final class Cluster {
     private final Mono<Void> left = Mono.defer(this::leaveOnce).cache();
 
     /** Connects to nothing yet. */
-    public Cluster(ClusterSettings settings, AppIdentity app, ComponentHandle<ClusterStore> store, TimeSource time) {
+    public Cluster(
+            ClusterSettings settings,
+            AppIdentity app,
+            String trustDomain,
+            ComponentHandle<ClusterStore> store,
+            TimeSource time) {
         this.store = store;
         // Leases and certificates end by clocks that a test does not control.
-        this.identity = new ClusterIdentity(app, settings.keys(), time.uncontrolled());
+        this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), time.uncontrolled());
         this.member = new ClusterMember(RandomIds.uuid(), app, joined, settings.lease(), 0, time.uncontrolled());
     }
 

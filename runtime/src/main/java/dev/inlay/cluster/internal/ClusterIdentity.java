@@ -1,22 +1,55 @@
 package dev.inlay.cluster.internal;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.identity.SpiffeId;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
-final class ClusterIdentity {
+/** How a member proves that it is one: with the application's own keys, or else with keys from the database. Thread-safe. */
+sealed interface ClusterIdentity {
 
-    ClusterIdentity(AppIdentity app, @Nullable ClusterKeys keys, TimeSource time) {}
-
-    PeerCredentials credentials() {
-        return PeerCredentials.plaintext();
+    /** @param trustDomain that of a certificate from the database */
+    static ClusterIdentity of(AppIdentity app, String trustDomain, @Nullable ClusterKeys keys, TimeSource time) {
+        if (keys != null) {
+            return new Supplied(new SuppliedCredentials(keys));
+        }
+        SpiffeId id = new SpiffeId(trustDomain, app.namespaceOrDefault(), app.appId());
+        StoredIdentity identity = new StoredIdentity(id, time, Schedulers.boundedElastic());
+        return new Stored(identity, new StoredCredentials(identity, trustDomain, id.namespace(), time));
     }
 
-    Mono<Void> start(ClusterStore store) {
-        return Mono.empty();
+    /** No handshake succeeds before {@link #start} has completed. */
+    PeerCredentials credentials();
+
+    /** Fails if there are no usable keys. */
+    Mono<Void> start(ClusterStore store);
+
+    /** The last keys stay in use. */
+    default void close() {}
+
+    record Stored(StoredIdentity identity, PeerCredentials credentials) implements ClusterIdentity {
+
+        @Override
+        public Mono<Void> start(ClusterStore store) {
+            // The first TLS context of a JVM reads files, which must not happen on an event loop.
+            Mono<?> loaded = Mono.fromRunnable(credentials::forServer).subscribeOn(Schedulers.boundedElastic());
+            return Mono.when(loaded, identity.start(store));
+        }
+
+        @Override
+        public void close() {
+            identity.close();
+        }
     }
 
-    void close() {}
+    record Supplied(SuppliedCredentials credentials) implements ClusterIdentity {
+
+        @Override
+        public Mono<Void> start(ClusterStore store) {
+            return Mono.<Void>fromRunnable(credentials::start).subscribeOn(Schedulers.boundedElastic());
+        }
+    }
 }

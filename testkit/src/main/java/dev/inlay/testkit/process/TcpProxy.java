@@ -20,6 +20,7 @@ public final class TcpProxy implements Closeable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private volatile boolean silent;
+    private volatile OutputStream copy = OutputStream.nullOutputStream();
 
     private TcpProxy(ServerSocket listener, int target) {
         this.listener = listener;
@@ -62,6 +63,11 @@ public final class TcpProxy implements Closeable {
     /** Lets the replies on the connections that are open now get lost; later connections work. */
     public void silencePresent() {
         silenced.addAll(sockets);
+    }
+
+    /** Writes the bytes of both directions to this stream, too, from now on. It must be thread-safe. */
+    public void copyTo(OutputStream stream) {
+        copy = stream;
     }
 
     /** Ends {@link #swallowReplies()}. */
@@ -111,6 +117,7 @@ public final class TcpProxy implements Closeable {
                 OutputStream out = to.getOutputStream()) {
             int count;
             while ((count = in.read(buffer)) >= 0) {
+                copy.write(buffer, 0, count);
                 if (!(replies && (silent || silenced.contains(from)))) {
                     out.write(buffer, 0, count);
                 }

@@ -1,4 +1,4 @@
-package dev.inlay.identity;
+package dev.inlay.identity.internal;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -6,16 +6,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The little of DER (X.690) that signing requests and the older formats of keys need, for which the JDK has no API. */
-final class Der {
+/** The little of DER (X.690) that certificates, signing requests and the older formats of keys need, for which the JDK has no API. */
+public final class Der {
 
-    static final int INTEGER = 0x02;
-    static final int BIT_STRING = 0x03;
-    static final int OCTET_STRING = 0x04;
-    static final int SEQUENCE = 0x30;
+    public static final int INTEGER = 0x02;
+    public static final int BIT_STRING = 0x03;
+    public static final int OCTET_STRING = 0x04;
+    public static final int SEQUENCE = 0x30;
 
     /** Whose meaning depends on where it stands. */
-    static final int FIRST_OPTION = 0xa0;
+    public static final int FIRST_OPTION = 0xa0;
 
     private static final int LONG_LENGTH = 0x80;
     private static final int MAX_LENGTH_BYTES = 3;
@@ -23,13 +23,13 @@ final class Der {
     private Der() {}
 
     /** An element that contains other elements or a value. */
-    record Element(int tag, byte[] content) {}
+    public record Element(int tag, byte[] content) {}
 
-    static byte[] hex(String digits) {
+    public static byte[] hex(String digits) {
         return HexFormat.of().parseHex(digits);
     }
 
-    static byte[] encode(int tag, byte[]... contents) {
+    public static byte[] encode(int tag, byte[]... contents) {
         int length = Arrays.stream(contents).mapToInt(content -> content.length).sum();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(length + 5);
         bytes.write(tag);
@@ -49,7 +49,7 @@ final class Der {
     }
 
     /** @throws IllegalArgumentException if an element is incomplete */
-    static List<Element> decode(byte[] bytes) {
+    public static List<Element> decode(byte[] bytes) {
         List<Element> elements = new ArrayList<>();
         int position = 0;
         while (position < bytes.length) {

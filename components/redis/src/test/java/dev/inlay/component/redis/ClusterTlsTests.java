@@ -1,0 +1,387 @@
+package dev.inlay.component.redis;
+
+import static dev.inlay.component.redis.TestRuntimes.LIMIT;
+import static dev.inlay.component.redis.TestRuntimes.manifest;
+import static dev.inlay.component.redis.TestRuntimes.ok;
+import static dev.inlay.component.redis.TestRuntimes.options;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.RawActorClient;
+import dev.inlay.cluster.internal.ClusterKeys;
+import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.component.Component;
+import dev.inlay.component.ComponentContext;
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.MetadataField;
+import dev.inlay.identity.IdentityTls;
+import dev.inlay.identity.PeerMatchers;
+import dev.inlay.identity.Pem;
+import dev.inlay.identity.TrustAnchors;
+import dev.inlay.invoke.InvokeClient;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.testkit.process.TcpProxy;
+import dev.inlay.testkit.redis.EmbeddedRedis;
+import dev.inlay.time.TimeSource;
+import io.grpc.ChannelCredentials;
+import io.grpc.ConnectivityState;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** Members of a cluster authenticate each other and encrypt their calls, whichever database they have. */
+@Tag("slow")
+class ClusterTlsTests {
+
+    private static final String PAYLOAD = "card 4111-1111-1111-1111";
+
+    private static EmbeddedRedis redis;
+
+    private final TestRuntimes runtimes = new TestRuntimes();
+    private final List<ManagedChannel> channels = new ArrayList<>();
+    private final AtomicInteger calls = new AtomicInteger();
+    private final Sinks.Empty<Void> slowCall = Sinks.empty();
+
+    @BeforeAll
+    static void startRedis() throws IOException {
+        redis = EmbeddedRedis.start();
+    }
+
+    @AfterAll
+    static void stopRedis() throws IOException {
+        redis.close();
+    }
+
+    @AfterEach
+    void stop() {
+        channels.forEach(ManagedChannel::shutdownNow);
+        runtimes.close();
+        redis.commands().flushall();
+    }
+
+    private static InlayRuntimes.Builder member(RuntimeOptions options, int database, @Nullable ClusterKeys keys) {
+        Map<String, String> metadata = Map.of("redisHost", redis.address(), "redisDB", String.valueOf(database));
+        return InlayRuntimes.builder(options)
+                .factories(List.of(new RedisClusterStoreFactory()))
+                .defaultActorStore("statestore")
+                .component(manifest("statestore", "state.redis", metadata))
+                .cluster(new ClusterSettings(
+                        manifest("cluster", "cluster.redis", metadata), Duration.ofSeconds(2), keys));
+    }
+
+    private static InlayRuntimes.Builder member(String appId) {
+        return member(options(appId), 0, null);
+    }
+
+    private static InlayRuntimes.Builder member(String appId, ClusterKeys keys) {
+        return member(options(appId), 0, keys);
+    }
+
+    private InlayRuntime start(InlayRuntimes.Builder builder) {
+        return runtimes.start(builder, "", request -> {
+            calls.incrementAndGet();
+            return (request.method().equals("slow") ? slowCall.asMono() : Mono.<Void>empty())
+                    .thenReturn(ok("hello " + request.headers().first("dapr-caller-app-id")));
+        });
+    }
+
+    private static Mono<String> text(Mono<InvokeResponse> call) {
+        return call.flatMap(response -> response.body().toBytes(1024)).map(bytes -> new String(bytes, UTF_8));
+    }
+
+    private static Mono<String> call(InlayRuntime caller, String appId, String method) {
+        return text(caller.client(InvokeClient.class)
+                .exchange(new InvokeRequest(appId, "POST", method).withBody(MessageBody.of(PAYLOAD.getBytes(UTF_8)))));
+    }
+
+    private static void awaitGreeting(InlayRuntime caller, String appId) {
+        await().atMost(LIMIT).pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(() -> assertThat(
+                        call(caller, appId, "greet").block(LIMIT))
+                .isEqualTo("hello " + caller.app().appId()));
+    }
+
+    private static int portOf(InlayRuntime runtime) {
+        return Objects.requireNonNull(runtime.internalAddress()).port();
+    }
+
+    /** Calls this port, whatever the member list says. */
+    private static InlayRuntimes.Builder calling(int port, InlayRuntimes.Builder builder) {
+        return builder.factories(List.of(new RedisClusterStoreFactory(), new FixedAddress(port)))
+                .defaultNameResolver(manifest("fixed", "nameresolution.fixed", Map.of()));
+    }
+
+    private ManagedChannel connect(InlayRuntime runtime, ChannelCredentials credentials) {
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress("127.0.0.1", portOf(runtime), credentials)
+                .build();
+        channels.add(channel);
+        return channel;
+    }
+
+    /** A channel is ready when the server has sent its settings, which it does only after the handshake. */
+    private static boolean isAdmitted(ManagedChannel channel) {
+        return await().atMost(LIMIT)
+                        .pollInterval(Duration.ofMillis(10))
+                        .until(
+                                () -> channel.getState(true),
+                                state -> state == ConnectivityState.READY
+                                        || state == ConnectivityState.TRANSIENT_FAILURE)
+                == ConnectivityState.READY;
+    }
+
+    private static String documents() {
+        return redis.commands().keys("*:documents").get(0);
+    }
+
+    private static TrustAnchors storedAuthority() {
+        String certificate = redis.commands().hget(documents(), "keys").split("\"", -1)[3];
+        return TrustAnchors.of(Pem.block("CERTIFICATE", Base64.getDecoder().decode(certificate)), "Redis");
+    }
+
+    private static RuntimeOptions withPolicy(String appId, Path folder, String standard, String action)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve("config.yaml"), """
+                apiVersion: dapr.io/v1alpha1
+                kind: Configuration
+                metadata: {name: config}
+                spec:
+                  accessControl:
+                    defaultAction: %s
+                    policies:
+                    - {appId: shop, namespace: default, trustDomain: public, defaultAction: %s}
+                """.formatted(standard, action));
+        return options(appId).withConfigPaths(List.of(file));
+    }
+
+    @Test
+    void membersCallTheActorsOfEachOther() {
+        InlayRuntime first = runtimes.start(member("shop"), "Cart", request -> Mono.just(ok("first")));
+        runtimes.start(member("shop"), "Cart", request -> Mono.just(ok("second")));
+
+        Set<String> hosts = new HashSet<>();
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(10)).until(() -> {
+            ActorKey cart = new ActorKey("Cart", "cart-" + calls.incrementAndGet());
+            hosts.add(text(first.client(RawActorClient.class).invoke(cart, new InvokeRequest("shop", "PUT", "add")))
+                    .block(LIMIT));
+            return hosts.equals(Set.of("first", "second"));
+        });
+    }
+
+    @Test
+    void theNetworkDoesNotSeeWhatMembersSend() throws IOException {
+        InlayRuntime bank = start(member("bank"));
+        InlayRuntime open = start(InlayRuntimes.builder(options("bank")));
+
+        assertThat(bytesOnTheWire(member("shop"), bank)).isNotEmpty().doesNotContain(PAYLOAD, "hello");
+        assertThat(bytesOnTheWire(InlayRuntimes.builder(options("shop")), open)).contains(PAYLOAD, "hello");
+    }
+
+    private String bytesOnTheWire(InlayRuntimes.Builder caller, InlayRuntime callee) throws IOException {
+        ByteArrayOutputStream wire = new ByteArrayOutputStream();
+        try (TcpProxy proxy = TcpProxy.to(portOf(callee))) {
+            proxy.copyTo(wire);
+            awaitGreeting(start(calling(proxy.port(), caller)), "bank");
+        }
+        return wire.toString(ISO_8859_1);
+    }
+
+    @Test
+    void onlyMembersAreAdmitted() {
+        InlayRuntime bank = start(member("bank"));
+        InlayRuntime stranger = start(calling(portOf(bank), member(options("shop"), 1, null)));
+        ChannelCredentials anonymous =
+                IdentityTls.anonymousClient(storedAuthority(), PeerMatchers.any(), TimeSource.system());
+        TestKeys foreign = TestKeys.of(TestKeys.authority());
+
+        assertThat(isAdmitted(connect(bank, InsecureChannelCredentials.create())))
+                .isFalse();
+        assertThat(isAdmitted(connect(bank, anonymous))).isFalse();
+        assertThat(isAdmitted(connect(bank, foreign.client()))).isFalse();
+        assertThatThrownBy(() -> call(stranger, "bank", "greet").block(LIMIT))
+                .hasMessageContaining("is not trusted here");
+        assertThat(calls).hasValue(0);
+    }
+
+    @Test
+    void policiesApplyToTheAppIdsOfMembers(@TempDir Path folder) throws IOException {
+        start(member(withPolicy("bank", folder, "deny", "allow"), 0, null));
+
+        awaitGreeting(start(member("shop")), "bank");
+        InlayRuntime other = start(member("other"));
+        assertThatThrownBy(() -> call(other, "bank", "greet").block(LIMIT))
+                .hasMessageContaining("denied access to id: spiffe://public/ns/default/other");
+    }
+
+    @Test
+    void aMemberThatStartsWhenTheDatabaseHasLostEverythingIsAccepted() {
+        InlayRuntime bank = start(member("bank"));
+
+        redis.commands().flushall();
+        InlayRuntime shop = start(member("shop"));
+
+        awaitGreeting(shop, "bank");
+        awaitGreeting(bank, "shop");
+    }
+
+    @Test
+    void deletingTheKeysLocksOutWhoeverHasThemAndFailsNoCallInProgress() throws Exception {
+        InlayRuntime bank = start(member("bank"));
+        InlayRuntime shop = start(member("shop"));
+        String[] leaked = redis.commands().hget(documents(), "keys").split("\"", -1);
+        ManagedChannel holder =
+                connect(bank, TestKeys.ofStoredAuthority(leaked[3], leaked[7]).client());
+        assertThat(isAdmitted(holder)).isTrue();
+        CompletableFuture<String> inProgress = call(shop, "bank", "slow").toFuture();
+        await().atMost(LIMIT).until(() -> calls.get() == 1);
+
+        redis.commands().hdel(documents(), "keys");
+
+        await().atMost(LIMIT).until(() -> !isAdmitted(holder));
+        slowCall.tryEmitEmpty();
+        assertThat(inProgress.get(30, TimeUnit.SECONDS)).isEqualTo("hello shop");
+        awaitGreeting(shop, "bank");
+    }
+
+    @Test
+    void thePortIsClosedIfTheDatabaseIsDownAtTheStart() {
+        List<Integer> ports = FreePorts.find(2);
+        ClusterSettings settings = new ClusterSettings(
+                manifest("cluster", "cluster.redis", Map.of("redisHost", "127.0.0.1:" + ports.get(0)))
+                        .withInitTimeout(Duration.ofMillis(300)),
+                Duration.ofSeconds(2),
+                null);
+        InlayRuntime runtime =
+                runtimes.build(InlayRuntimes.builder(options("bank").withInternalGrpcPort(ports.get(1)))
+                        .factories(List.of(new RedisClusterStoreFactory()))
+                        .cluster(settings));
+
+        assertThatThrownBy(() -> runtime.start().block(LIMIT)).hasMessageContaining("cluster");
+        assertThatThrownBy(() -> runtime.serve(null).block(LIMIT)).hasMessageContaining("cluster");
+
+        assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), ports.get(1)).close())
+                .isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void membersWithOrdinaryCertificatesCallEachOtherAndStoreNoKeys() {
+        TestKeys keys = TestKeys.of(TestKeys.authority());
+        InlayRuntime bank = start(member("bank", keys));
+
+        awaitGreeting(start(member("shop", keys)), "bank");
+
+        assertThat(redis.commands().keys("*:documents")).isEmpty();
+        TestKeys foreign = TestKeys.of(TestKeys.authority());
+        assertThat(isAdmitted(connect(bank, foreign.client()))).isFalse();
+        assertThat(isAdmitted(connect(bank, keys.withoutKey().client()))).isFalse();
+        assertThat(isAdmitted(connect(bank, InsecureChannelCredentials.create())))
+                .isFalse();
+    }
+
+    @Test
+    void rotatedKeysApplyToNewConnectionsUnlessTheyAreUnusable() {
+        TestKeys before = TestKeys.of(TestKeys.authority());
+        TestKeys after = TestKeys.of(TestKeys.authority());
+        TestKeys.Rotating keys = new TestKeys.Rotating(before);
+        InlayRuntime bank = start(member("bank", keys));
+        // Both connections have the same TLS context, which offers to resume the session of the first.
+        ChannelCredentials old = before.client();
+        assertThat(isAdmitted(connect(bank, old))).isTrue();
+
+        keys.set(after);
+        assertThat(isAdmitted(connect(bank, old))).isFalse();
+        assertThat(isAdmitted(connect(bank, after.client()))).isTrue();
+
+        keys.set(before.withoutKey());
+        assertThat(isAdmitted(connect(bank, after.client()))).isTrue();
+    }
+
+    @Test
+    void policiesDenyMembersWhoseCertificatesHaveNoAppId(@TempDir Path folder) throws IOException {
+        TestKeys keys = TestKeys.of(TestKeys.authority());
+        start(member(withPolicy("bank", folder, "allow", "deny"), 0, keys));
+        InlayRuntime shop = start(member("shop", keys));
+
+        assertThatThrownBy(() -> call(shop, "bank", "greet").block(LIMIT)).hasMessageContaining("denied access");
+        assertThat(calls).hasValue(0);
+    }
+
+    @Test
+    void unusableKeysStopTheStart() {
+        TestKeys keys = TestKeys.of(TestKeys.authority());
+        Map.of(
+                        "has no private key", keys.withoutKey(),
+                        "has no trust store of its own", keys.trustingTheJdk(),
+                        "does not trust its own certificate as that of a client",
+                                keys.trusting(TestKeys.authority().chain()),
+                        "does not trust its own certificate as that of a server",
+                                TestKeys.forClientsOnly(TestKeys.authority()))
+                .forEach((cause, unusable) -> assertThatThrownBy(() -> start(member("bank", unusable)))
+                        .hasMessageContainingAll("the test's keys " + cause, "cure:"));
+    }
+
+    private record FixedAddress(int port) implements ComponentFactory, NameResolver {
+
+        @Override
+        public String type() {
+            return "nameresolution.fixed";
+        }
+
+        @Override
+        public List<MetadataField> fields() {
+            return List.of();
+        }
+
+        @Override
+        public Component create(ComponentContext context) {
+            return this;
+        }
+
+        @Override
+        public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
+            return Mono.just(List.of(new PeerAddress("127.0.0.1", port)));
+        }
+
+        @Override
+        public String describe() {
+            return "the test";
+        }
+    }
+}

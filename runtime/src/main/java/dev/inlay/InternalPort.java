@@ -1,0 +1,160 @@
+package dev.inlay;
+
+import dev.inlay.cluster.internal.Cluster;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.peer.HostAddress;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.PeerServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/** The port for calls of other instances, and its entry in name resolution. Thread-safe. */
+final class InternalPort {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InlayRuntime.class);
+
+    private final RuntimeOptions options;
+    private final HostAddress host;
+    private final @Nullable ComponentHandle<NameResolver> nameResolver;
+    private final @Nullable Cluster cluster;
+    private final ReservedPort reserved = new ReservedPort();
+    private final AtomicReference<@Nullable Serving> serving = new AtomicReference<>();
+
+    private volatile Mono<Void> closed = Mono.empty();
+
+    private record Serving(PeerServer server, PeerAddress address) {}
+
+    InternalPort(
+            RuntimeOptions options,
+            UnaryOperator<@Nullable String> environment,
+            @Nullable ComponentHandle<NameResolver> nameResolver,
+            @Nullable Cluster cluster) {
+        this.options = options;
+        this.nameResolver = nameResolver;
+        this.cluster = cluster;
+        this.host = HostAddress.find(name -> name.equals(HostAddress.HOST_IP_VARIABLE)
+                ? configuredAddress(options, environment)
+                : environment.apply(name));
+    }
+
+    /**
+     * The address for other instances, from the options or the environment. An instance that listens on one address
+     * only can be reached only there. Null to detect the address.
+     */
+    private static @Nullable String configuredAddress(
+            RuntimeOptions options, UnaryOperator<@Nullable String> environment) {
+        String configured = options.hostAddress();
+        String chosen = configured == null ? environment.apply(HostAddress.HOST_IP_VARIABLE) : configured;
+        if (chosen != null && !chosen.isBlank()) {
+            return chosen;
+        }
+        String listen = options.internalListenAddress();
+        return listen.isEmpty() || isWildcard(listen) ? null : listen;
+    }
+
+    private static boolean isWildcard(String address) {
+        InetAddress resolved = new InetSocketAddress(address, 0).getAddress();
+        return resolved != null && resolved.isAnyLocalAddress();
+    }
+
+    HostAddress host() {
+        return host;
+    }
+
+    /** Null unless the port is open. */
+    @Nullable PeerAddress address() {
+        Serving open = serving.get();
+        return open == null ? null : open.address();
+    }
+
+    /** See {@link ReservedPort}. */
+    void reserve() {
+        reserved.reserve(listenAddress());
+    }
+
+    void release() {
+        reserved.release();
+    }
+
+    /** If the address for other instances is a loopback address, the port listens only there. */
+    private InetSocketAddress listenAddress() {
+        String configured = options.internalListenAddress();
+        if (!configured.isEmpty()) {
+            return new InetSocketAddress(configured, options.internalGrpcPort());
+        }
+        InetSocketAddress announced = new InetSocketAddress(host.address(), options.internalGrpcPort());
+        InetAddress address = announced.getAddress();
+        return address != null && address.isLoopbackAddress()
+                ? announced
+                : new InetSocketAddress(options.internalGrpcPort());
+    }
+
+    /**
+     * Listens, and registers the address. A member of a cluster does so only when it has its keys.
+     *
+     * @param opened is called between the two
+     */
+    Mono<Void> open(Function<InetSocketAddress, PeerServer> servers, Runnable opened) {
+        return inCluster(Cluster::join).then(Mono.defer(() -> {
+            PeerServer server = servers.apply(listenAddress());
+            release();
+            return server.start().flatMap(port -> {
+                PeerAddress address = new PeerAddress(host.address(), port);
+                serving.set(new Serving(server, address));
+                LOG.info("Internal gRPC server is running on {}", address);
+                opened.run();
+                return register(address);
+            });
+        }));
+    }
+
+    private Mono<Void> register(PeerAddress address) {
+        return inCluster(members -> members.nameResolver().register(options.app(), address))
+                .then(
+                        nameResolver == null
+                                ? Mono.empty()
+                                : nameResolver
+                                        .whenReady()
+                                        .flatMap(resolver -> resolver.register(options.app(), address)));
+    }
+
+    /**
+     * Unregisters the address, and lets the calls in progress finish. Can be called again.
+     *
+     * @param closing is called first, if the port was open
+     */
+    Mono<Void> close(Runnable closing) {
+        Serving open = serving.getAndSet(null);
+        if (open != null) {
+            closing.run();
+            closed = Mono.when(unregister(), inCluster(members -> members.nameResolver()
+                            .unregister()))
+                    .then(open.server().stop(options.gracePeriod()))
+                    .cache();
+        }
+        return closed;
+    }
+
+    private Mono<Void> unregister() {
+        NameResolver resolver = nameResolver == null ? null : nameResolver.ifReady();
+        return resolver == null
+                ? Mono.empty()
+                : resolver.unregister().onErrorResume(error -> {
+                    LOG.warn(
+                            "{} could not be unregistered from name resolution: {}", options.app(), error.getMessage());
+                    return Mono.empty();
+                });
+    }
+
+    private Mono<Void> inCluster(Function<Cluster, Mono<Void>> step) {
+        return cluster == null ? Mono.empty() : step.apply(cluster);
+    }
+}

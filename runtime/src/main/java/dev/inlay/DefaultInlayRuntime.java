@@ -113,7 +113,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
         this.telemetry = builder.effectiveTelemetry();
         this.time = builder.time;
-        this.cluster = builder.cluster == null ? null : cluster(builder.cluster);
+        this.cluster = builder.cluster == null || !builder.isClusterMember() ? null : cluster(builder.cluster);
         this.credentials = cluster == null ? builder.credentials : cluster.credentials();
         this.readiness = builder.readiness;
         this.runtimeReady = readiness.part("runtime");

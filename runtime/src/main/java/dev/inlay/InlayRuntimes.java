@@ -91,6 +91,8 @@ public final class InlayRuntimes {
 
         @Nullable ClusterSettings cluster;
 
+        private boolean leavesCluster;
+
         Duration placementTimeout = Duration.ofSeconds(30);
 
         @Nullable String defaultActorStore;
@@ -278,6 +280,20 @@ public final class InlayRuntimes {
         public Builder cluster(ClusterSettings settings) {
             cluster = settings;
             return this;
+        }
+
+        /**
+         * Whether the runtime only takes its jobs and reminders out of the {@link #cluster}, and is no member. With the address of a
+         * {@link #scheduler}, it always does.
+         */
+        @InternalApi
+        public Builder leaveCluster(boolean leaves) {
+            leavesCluster = leaves;
+            return this;
+        }
+
+        boolean isClusterMember() {
+            return cluster != null && !leavesCluster && scheduler.mode() != ServiceAddresses.Mode.REMOTE;
         }
 
         /** How long a step of a change of placement may take; 30 seconds by default. */

@@ -3,19 +3,14 @@ package dev.inlay.job;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.health.Readiness;
-import dev.inlay.job.internal.move.JobMover;
-import dev.inlay.job.internal.move.MovingJobScheduler;
-import dev.inlay.job.internal.move.SchedulerLocation;
+import dev.inlay.job.internal.move.SchedulerMoves;
 import dev.inlay.job.local.LocalJobScheduler;
-import dev.inlay.job.local.StoredJobs;
 import dev.inlay.job.remote.RemoteJobScheduler;
-import dev.inlay.job.remote.internal.SchedulerFile;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,21 +66,7 @@ public final class JobSchedulers {
             AppIdentity app,
             ActorStore store,
             TimeSource time) {
-        if (service.mode() == ServiceAddresses.Mode.NONE) {
-            return scheduler;
-        }
-        SchedulerLocation location = service.mode() == ServiceAddresses.Mode.LOCAL
-                ? null
-                : new SchedulerLocation(String.join(",", service.addresses()), file);
-        JobMover mover = new JobMover(
-                app,
-                store,
-                scheduler,
-                location,
-                new StoredJobs(store, app),
-                path -> new SchedulerFile(Path.of(path), app),
-                time);
-        return new MovingJobScheduler(scheduler, mover, time);
+        return SchedulerMoves.to(scheduler, service, file, null, app, store, time);
     }
 
     /** No scheduler: calls fail, and nothing is triggered. */

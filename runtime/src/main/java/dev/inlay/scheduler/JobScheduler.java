@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
  * Keeps the jobs and reminders of an application, and triggers them when they are due: at least once for each due time. If
  * several due times have passed while nobody could be called, there is one trigger for all of them.
  *
- * <p>Implementations differ in who keeps the jobs: the scheduler of the control plane, or this process. Calls fail with
+ * <p>Implementations differ in who keeps the jobs: the scheduler of the control plane, the database of a cluster, or this process. Calls fail with
  * {@link JobSchedulerException}. Thread-safe.
  */
 @InternalApi
@@ -78,6 +78,11 @@ public interface JobScheduler {
     /** The addresses of the schedulers in use, for the metadata API; empty unless they are other processes. */
     default List<String> addresses() {
         return List.of();
+    }
+
+    /** Whether other instances of the application may use the same jobs. */
+    default boolean isShared() {
+        return !addresses().isEmpty();
     }
 
     /** Reads the jobs again after a test has changed their store, if this process keeps them. No delivery is in progress. */

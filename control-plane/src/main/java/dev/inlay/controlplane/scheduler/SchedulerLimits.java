@@ -9,9 +9,6 @@ package dev.inlay.controlplane.scheduler;
  */
 record SchedulerLimits(int message, long claimed, long sent) {
 
-    /** Of a job without its data. Thousands of them are claimed at a time. */
-    static final int MAX_DEFINITION = 8 << 10;
-
     /** A response of this size is sent however busy the scheduler is. */
     static final int SMALL_RESPONSE = 64 << 10;
 

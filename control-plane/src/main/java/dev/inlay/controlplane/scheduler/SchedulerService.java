@@ -1,17 +1,14 @@
 package dev.inlay.controlplane.scheduler;
 
-import com.google.protobuf.Any;
 import com.google.protobuf.Message;
-import dev.inlay.app.JobMessages;
 import dev.inlay.internal.memory.MemoryBudget;
-import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.job.internal.delivery.JobCreation;
 import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.ListTooLongException;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
-import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.DeleteByMetadataRequest;
 import dev.inlay.protocol.scheduler.v1.DeleteByMetadataResponse;
 import dev.inlay.protocol.scheduler.v1.DeleteByNamePrefixRequest;
@@ -21,11 +18,9 @@ import dev.inlay.protocol.scheduler.v1.DeleteJobResponse;
 import dev.inlay.protocol.scheduler.v1.GetJobRequest;
 import dev.inlay.protocol.scheduler.v1.GetJobResponse;
 import dev.inlay.protocol.scheduler.v1.Host;
-import dev.inlay.protocol.scheduler.v1.Job;
 import dev.inlay.protocol.scheduler.v1.JobMetadata;
 import dev.inlay.protocol.scheduler.v1.ListJobsRequest;
 import dev.inlay.protocol.scheduler.v1.ListJobsResponse;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.protocol.scheduler.v1.ScheduleJobRequest;
 import dev.inlay.protocol.scheduler.v1.ScheduleJobResponse;
 import dev.inlay.protocol.scheduler.v1.SchedulerGrpc;
@@ -33,19 +28,12 @@ import dev.inlay.protocol.scheduler.v1.WatchHostsRequest;
 import dev.inlay.protocol.scheduler.v1.WatchHostsResponse;
 import dev.inlay.protocol.scheduler.v1.WatchJobsRequest;
 import dev.inlay.protocol.scheduler.v1.WatchJobsResponse;
-import dev.inlay.scheduler.FailurePolicy;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
-import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.time.TimeSource;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -57,12 +45,11 @@ final class SchedulerService extends SchedulerGrpc.SchedulerImplBase {
 
     private final JobStore store;
     private final TriggerLoop triggers;
-    private final JobTimes times;
+    private final JobCreation creation;
     private final Flux<List<String>> addresses;
     private final Mono<Void> joined;
     private final AppAuthorization authorization;
     private final SchedulerMetrics metrics;
-    private final TimeSource time;
     private final Sinks.Empty<Void> shutdown = Sinks.empty();
     private volatile boolean isShuttingDown;
 
@@ -77,12 +64,11 @@ final class SchedulerService extends SchedulerGrpc.SchedulerImplBase {
             TimeSource time) {
         this.store = store;
         this.triggers = triggers;
-        this.times = times;
+        this.creation = new JobCreation(store, triggers, times, time);
         this.addresses = addresses;
         this.joined = addresses.next().then().cache();
         this.authorization = authorization;
         this.metrics = metrics;
-        this.time = time;
     }
 
     /** Rejects further calls. */
@@ -97,68 +83,20 @@ final class SchedulerService extends SchedulerGrpc.SchedulerImplBase {
             authorization.check(request.getMetadata());
             String key = JobKeys.key(request.getName(), request.getMetadata());
             String target = JobKeys.target(request.getMetadata());
-            return create(request, key, target)
+            return create(request, key)
                     .doOnSuccess(created -> metrics.created(target))
                     .doOnError(error -> metrics.rejected(target))
                     .thenReturn(ScheduleJobResponse.getDefaultInstance());
         });
     }
 
-    private Mono<Void> create(ScheduleJobRequest request, String key, String target) {
-        return Mono.defer(() -> {
-            Job job = jobOf(request);
-            TriggerTimes.checkLimits(JobMessages.read(
-                    new JobKey(JobTarget.APPLICATION, key), definition(job).build()));
-            // The database stores microseconds; the times of a job must be the same after a restart.
-            Instant now = time.now().truncatedTo(ChronoUnit.MICROS);
-            NextAttempt first = times.first(job, now);
-            if (first == null) {
-                return request.getOverwrite() ? store.delete(key) : Mono.empty();
-            }
-            NamedJob definition = NamedJob.newBuilder()
-                    .setName(request.getName())
-                    .setMetadata(request.getMetadata())
-                    .setJob(definition(job))
-                    .build();
-            if (definition.getSerializedSize() > SchedulerLimits.MAX_DEFINITION) {
-                throw new IllegalArgumentException("the job has " + definition.getSerializedSize()
-                        + " bytes apart from its data (expected: at most " + SchedulerLimits.MAX_DEFINITION + ")");
-            }
-            long generation = ThreadLocalRandom.current().nextLong();
-            Any data = job.hasData() ? job.getData() : null;
-            return triggers.create(
-                            new Trigger(
-                                    key,
-                                    generation,
-                                    target,
-                                    first.progress(),
-                                    definition,
-                                    job.getData().getSerializedSize()),
-                            data,
-                            request.getOverwrite())
-                    .filter(Boolean::booleanValue)
-                    .switchIfEmpty(Mono.error(() -> Status.ALREADY_EXISTS
-                            .withDescription("job already exists: '" + key + "'")
-                            .asRuntimeException()))
-                    .then();
-        });
-    }
-
-    /** A reminder with a period of zero is triggered once. Dapr's sidecar and those of earlier releases do not say so. */
-    private static Job jobOf(ScheduleJobRequest request) {
-        Job job = request.getJob();
-        boolean isOnce = request.getMetadata().getTarget().hasActor()
-                && !job.hasRepeats()
-                && job.getSchedule().equals("@every 0s");
-        return isOnce ? job.toBuilder().setRepeats(1).build() : job;
-    }
-
-    /** Without the data, which are stored apart, and with the failure policy that is applied. */
-    private static Job.Builder definition(Job job) {
-        Job.Builder definition = job.toBuilder().clearData();
-        return job.hasFailurePolicy()
-                ? definition
-                : definition.setFailurePolicy(JobMessages.policy(FailurePolicy.DEFAULT));
+    private Mono<Void> create(ScheduleJobRequest request, String key) {
+        return creation.create(request)
+                .filter(Boolean::booleanValue)
+                .switchIfEmpty(Mono.error(() -> Status.ALREADY_EXISTS
+                        .withDescription("job already exists: '" + key + "'")
+                        .asRuntimeException()))
+                .then();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.testkit.internal.job.SchedulerContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class ControlPlaneSchedulerContractTests extends SchedulerContract {
     }
 
     @Override
-    JobScheduler start() {
+    protected JobScheduler start() {
         int port = FreePorts.find();
         server = TestScheduler.start(port, url(), LOOPS, time);
         ServiceConnector connector = new ServiceConnector(LOOPS, PeerCredentials.plaintext());
@@ -58,12 +59,12 @@ class ControlPlaneSchedulerContractTests extends SchedulerContract {
     }
 
     @Override
-    void stop() {
+    protected void stop() {
         server.stop();
     }
 
     @Override
-    void store(Job job, Instant due) throws SQLException {
+    protected void store(Job job, Instant due) throws SQLException {
         Trigger trigger = TestJobs.trigger(
                 job.key().name(),
                 TestJobs.ofApp(SHOP.appId()),

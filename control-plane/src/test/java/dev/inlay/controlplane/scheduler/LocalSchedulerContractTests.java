@@ -16,6 +16,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.testkit.internal.job.SchedulerContract;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -31,15 +32,15 @@ class LocalSchedulerContractTests extends SchedulerContract {
     private final MapStore store = new MapStore();
 
     @Override
-    JobScheduler start() {
+    protected JobScheduler start() {
         return LocalJobScheduler.of(new ActorStore(new OnlyComponent(store), "store"), SHOP, time);
     }
 
     @Override
-    void stop() {}
+    protected void stop() {}
 
     @Override
-    void store(Job job, Instant due) {
+    protected void store(Job job, Instant due) {
         String schedule = job.schedule() == null ? "null" : '"' + job.schedule() + '"';
         String json = """
                 {"name":"%s","schedule":%s,"dueTime":"%s","dataType":"","data":"","drop":false,"created":"%s","due":"%s",

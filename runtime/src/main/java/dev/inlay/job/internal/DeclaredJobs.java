@@ -104,7 +104,7 @@ public final class DeclaredJobs {
     private Mono<Boolean> reconcile() {
         return read().flatMap(stored -> {
             // A process that keeps the jobs itself is the only instance.
-            boolean isAlone = scheduler.addresses().isEmpty();
+            boolean isAlone = !scheduler.isShared();
             Instant now = time.now();
             Declarations next = (isAlone ? Declarations.NONE : stored.alive(now)).with(own, isStart, now);
             return Flux.fromIterable(stored.jobs().entrySet())

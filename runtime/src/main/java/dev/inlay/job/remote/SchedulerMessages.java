@@ -2,20 +2,17 @@ package dev.inlay.job.remote;
 
 import dev.inlay.app.JobMessages;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.scheduler.v1.JobMetadata;
-import dev.inlay.protocol.scheduler.v1.JobTargetMetadata;
 import dev.inlay.protocol.scheduler.v1.JobTargetType;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
-import dev.inlay.protocol.scheduler.v1.TargetActorReminder;
-import dev.inlay.protocol.scheduler.v1.TargetJob;
 import dev.inlay.protocol.scheduler.v1.WatchJobsRequest;
 import dev.inlay.protocol.scheduler.v1.WatchJobsRequestInitial;
 import dev.inlay.protocol.scheduler.v1.WatchJobsResponse;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobHandlers;
-import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -23,33 +20,16 @@ import org.jspecify.annotations.Nullable;
 record SchedulerMessages(AppIdentity app) {
 
     JobMetadata metadata(JobTarget target) {
-        JobTargetMetadata.Builder type = JobTargetMetadata.newBuilder();
-        if (target instanceof JobTarget.Actor actor) {
-            type.setActor(TargetActorReminder.newBuilder().setType(actor.type()).setId(actor.id()));
-        } else {
-            type.setJob(TargetJob.getDefaultInstance());
-        }
-        return JobMetadata.newBuilder()
-                .setAppId(app.appId())
-                .setNamespace(app.namespaceOrDefault())
-                .setTarget(type)
-                .build();
+        return JobKeys.metadata(app, target);
     }
 
     static Job job(NamedJob named) {
-        return JobMessages.read(new JobKey(target(named.getMetadata()), named.getName()), named.getJob());
-    }
-
-    private static JobTarget target(JobMetadata metadata) {
-        TargetActorReminder actor = metadata.getTarget().getActor();
-        return metadata.getTarget().hasActor()
-                ? JobTarget.actor(actor.getType(), actor.getId())
-                : JobTarget.APPLICATION;
+        return JobMessages.read(JobKeys.jobKey(named.getName(), named.getMetadata()), named.getJob());
     }
 
     static DueJob dueJob(WatchJobsResponse response) {
         return new DueJob(
-                new JobKey(target(response.getMetadata()), response.getName()),
+                JobKeys.jobKey(response.getName(), response.getMetadata()),
                 JobMessages.data(response.getData()),
                 ExtraFields.isRetry(response));
     }

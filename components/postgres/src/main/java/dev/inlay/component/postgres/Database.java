@@ -135,6 +135,15 @@ final class Database {
 
     /** Does something in one connection. It is repeated in another one if the server refuses it as read-only. */
     <T> Mono<T> inConnection(Function<Connection, Mono<T>> work) {
+        return run(work, false);
+    }
+
+    /** The same in one transaction. */
+    <T> Mono<T> inTransaction(Function<Connection, Mono<T>> work) {
+        return run(work, true);
+    }
+
+    private <T> Mono<T> run(Function<Connection, Mono<T>> work, boolean isTransaction) {
         return Mono.defer(() -> {
             AtomicReference<ConnectionPool> used = new AtomicReference<>(currentPool());
             AtomicBoolean hasBegun = new AtomicBoolean();
@@ -145,7 +154,9 @@ final class Database {
                     }),
                     connection -> {
                         hasBegun.set(true);
-                        return connector.isPooled() ? inTransaction(connection, work) : work.apply(connection);
+                        return isTransaction || connector.isPooled()
+                                ? inTransaction(connection, work)
+                                : work.apply(connection);
                     },
                     Database::release,
                     (connection, error) -> release(connection),
@@ -179,7 +190,7 @@ final class Database {
 
     /** Settings of the session would be missing in the next transaction, and would reach the pooler's other clients. */
     private <T> Mono<T> inTransaction(Connection connection, Function<Connection, Mono<T>> work) {
-        return execute(connection.createStatement(begin))
+        return execute(connection.createStatement(connector.isPooled() ? begin : "begin"))
                 .then(Mono.defer(() -> work.apply(connection)))
                 .singleOptional()
                 .delayUntil(result -> execute(connection.createStatement("commit")))

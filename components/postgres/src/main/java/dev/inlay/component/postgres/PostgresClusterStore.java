@@ -3,12 +3,17 @@ package dev.inlay.component.postgres;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
+import dev.inlay.job.internal.sql.JobTables;
+import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
 import io.r2dbc.spi.Readable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import reactor.core.publisher.Mono;
 
 /**
@@ -64,37 +69,46 @@ final class PostgresClusterStore implements ClusterStore {
             "update %1$sdocuments set content = $2 where name = $1 and content = $3";
 
     private final Database database;
+    private final Database jobs;
+    private final Queue<SqlJobStore> stores = new ConcurrentLinkedQueue<>();
     private final String prefix;
     private final String user;
 
-    /** @param prefix what the names of the tables begin with */
-    PostgresClusterStore(Database database, String prefix, String user) {
+    /**
+     * @param jobs other connections to the same database, so that no lease waits for the scheduler
+     * @param prefix what the names of the tables begin with
+     */
+    PostgresClusterStore(Database database, Database jobs, String prefix, String user) {
         this.database = database;
+        this.jobs = jobs;
         this.prefix = prefix;
         this.user = user;
     }
 
     /** Add steps at the end, and never change one that was released. */
-    private List<List<String>> steps() {
-        return List.of(List.of("""
-                create table %1$smembers (
+    static SqlFormat format(String prefix) {
+        List<String> first = new ArrayList<>(List.of(
+                """
+                create table %smembers (
                   id text collate "C" primary key,
                   description text not null,
                   expires_at timestamptz not null,
                   acknowledged bigint not null,
                   draining text not null
-                );
-                create table %1$slist (id integer primary key, version bigint not null);
-                create table %1$sdocuments (name text primary key, content text not null)""".formatted(prefix)));
+                )""".formatted(prefix),
+                "create table " + prefix + "list (id integer primary key, version bigint not null)",
+                "create table " + prefix + "documents (name text primary key, content text not null)"));
+        first.addAll(JobTables.POSTGRESQL.create(prefix + "jobs", prefix + "scheduler_replicas"));
+        return new SqlFormat(
+                "the table " + prefix + "members", VersionMark.rows(prefix + "version", "step"), List.of(first));
     }
 
     @Override
     public Mono<Void> init() {
-        SqlFormat format =
-                new SqlFormat("the table " + prefix + "members", VersionMark.rows(prefix + "version", "step"), steps());
-        String grant = sql("grant select, insert, update, delete on %1$sversion, %1$smembers, %1$slist, %1$sdocuments")
+        String grant = sql("grant select, insert, update, delete on %1$sversion, %1$smembers, %1$slist, %1$sdocuments,"
+                        + " %1$sjobs, %1$sscheduler_replicas")
                 + " to \"" + user + "\"";
-        return MigrationSession.migrate(database, format, List.of(), grant);
+        return MigrationSession.migrate(database, format(prefix), List.of(), grant);
     }
 
     private String sql(String template) {
@@ -175,7 +189,11 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public JobStore jobs(String namespace, String appId) {
-        throw new UnsupportedOperationException("cluster.postgresql keeps no jobs yet");
+        BlockingJobStatements.Names names = BlockingJobStatements.Names.of(prefix, namespace, appId);
+        BlockingJobSession reads = new BlockingJobSession(jobs, names);
+        SqlJobStore store = new SqlJobStore(true, new BlockingJobSession(jobs, names), reads, reads);
+        stores.add(store);
+        return store;
     }
 
     @Override
@@ -190,6 +208,11 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> close() {
-        return database.close();
+        return Mono.fromRunnable(() -> {
+                    for (SqlJobStore store = stores.poll(); store != null; store = stores.poll()) {
+                        store.close();
+                    }
+                })
+                .then(Mono.when(database.close(), jobs.close()));
     }
 }

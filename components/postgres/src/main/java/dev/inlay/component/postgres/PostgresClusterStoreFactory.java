@@ -13,8 +13,12 @@ import java.util.stream.Stream;
 @InternalApi
 public final class PostgresClusterStoreFactory implements ComponentFactory {
 
-    /** At a stricter level, contention would be an error. */
-    private static final Map<String, String> SETTINGS = Map.of("default_transaction_isolation", "read committed");
+    /**
+     * At a stricter level, contention would be an error. An instance that is paused or cut off in a transaction would keep its rows
+     * locked, and with them those who take over its work.
+     */
+    private static final Map<String, String> SETTINGS =
+            Map.of("default_transaction_isolation", "read committed", "idle_in_transaction_session_timeout", "3s");
 
     @Override
     public String type() {
@@ -31,6 +35,10 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
     public Component create(ComponentContext context) {
         String prefix = TablePrefix.of(context.metadata()) + "cluster_";
         PostgresMetadata connection = PostgresMetadata.of(context.metadata());
-        return new PostgresClusterStore(connection.database(SETTINGS, context.time()), prefix, connection.user());
+        return new PostgresClusterStore(
+                connection.database(SETTINGS, context.time()),
+                connection.database(SETTINGS, context.time()),
+                prefix,
+                connection.user());
     }
 }

@@ -2,6 +2,10 @@ package dev.inlay.controlplane.scheduler.store;
 
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.sql.FailedRows;
+import dev.inlay.job.internal.sql.JobRows;
+import dev.inlay.job.internal.sql.SqlJobStore;
+import dev.inlay.job.internal.sql.Statements;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -61,8 +65,8 @@ public final class BlockingJobTable implements AutoCloseable {
                 "select " + JobRows.TRIGGER
                         + " from inlay_jobs where job_key > ? and job_key < ? order by job_key limit " + PAGE_SIZE,
                 statement -> {
-                    statement.setString(1, after);
-                    statement.setString(2, before);
+                    statement.setKey(1, after);
+                    statement.setKey(2, before);
                 },
                 JobRows::trigger));
     }
@@ -70,7 +74,7 @@ public final class BlockingJobTable implements AutoCloseable {
     public Optional<Entry> get(String key) throws SQLException {
         List<Entry> found = connection.autoCommit(database -> database.query(
                 "select " + JobRows.TRIGGER + ", data from inlay_jobs where job_key = ?",
-                statement -> statement.setString(1, key),
+                statement -> statement.setKey(1, key),
                 row -> {
                     byte[] data = row.getBytes("data");
                     return new Entry(JobRows.trigger(row), data == null ? null : JobRows.data(data));
@@ -81,23 +85,22 @@ public final class BlockingJobTable implements AutoCloseable {
     /** Returns whether the job existed. */
     public boolean delete(String key) throws SQLException {
         return connection.autoCommit(database -> database.update(
-                        "delete from inlay_jobs where job_key = ?", statement -> statement.setString(1, key)))
+                        "delete from inlay_jobs where job_key = ?", statement -> statement.setKey(1, key)))
                 > 0;
     }
 
     /** Returns the number of deleted jobs. */
     public int deleteAll(String prefix) throws SQLException {
         return connection.autoCommit(database -> database.update(
-                "delete from inlay_jobs" + JdbcJobStore.IN_RANGE,
-                statement -> JdbcJobStore.setRange(statement, prefix)));
+                "delete from inlay_jobs" + SqlJobStore.IN_RANGE, statement -> SqlJobStore.setRange(statement, prefix)));
     }
 
     /** Stores all of the jobs or none, and replaces those with the same keys. */
     public void restore(List<Entry> jobs) throws SQLException {
         List<Statements.Parameters> rows = new ArrayList<>();
         jobs.forEach(job ->
-                rows.add(statement -> JobRows.setRow(statement, job.trigger(), JdbcJobStore.SCHEDULED, job.data())));
-        connection.transaction(database -> database.updateAll(JdbcJobStore.REPLACE, rows));
+                rows.add(statement -> JobRows.setRow(statement, job.trigger(), SqlJobStore.SCHEDULED, job.data())));
+        connection.transaction(database -> database.updateAll(SqlJobStore.REPLACE, rows));
     }
 
     /** Receives failed triggers, without their data. */

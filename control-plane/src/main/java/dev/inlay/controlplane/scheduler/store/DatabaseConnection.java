@@ -2,6 +2,8 @@ package dev.inlay.controlplane.scheduler.store;
 
 import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.jni.internal.SqliteLibrary;
+import dev.inlay.job.internal.sql.LostCommitException;
+import dev.inlay.job.internal.sql.SqlSession;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -10,42 +12,36 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that is opened when it is needed, and again after a failure. Blocking; for one thread at a time. */
-final class DatabaseConnection implements AutoCloseable {
+final class DatabaseConnection implements SqlSession, AutoCloseable {
 
     private static final int VALIDATION_SECONDS = 2;
 
     private final String url;
     private final Properties properties;
     private final AtomicBoolean isRetired = new AtomicBoolean();
-    private @Nullable Statements open;
+    private @Nullable JdbcStatements open;
 
     DatabaseConnection(String url, Properties properties) {
         this.url = url;
         this.properties = properties;
     }
 
-    /** What is done with a connection. */
-    @FunctionalInterface
-    interface Work<T> {
-        T run(Statements database) throws SQLException;
-    }
-
-    /** Lets the next work connect again. Can be called on any thread. */
-    void retire() {
+    @Override
+    public void retire() {
         isRetired.set(true);
     }
 
-    private Statements open() throws SQLException {
+    private JdbcStatements open() throws SQLException {
         if (isRetired.getAndSet(false)) {
             close();
         }
-        Statements current = open;
+        JdbcStatements current = open;
         if (current == null) {
             Dialect dialect = Dialect.of(url);
             if (dialect == Dialect.SQLITE) {
                 SqliteLibrary.load();
             }
-            current = new Statements(
+            current = new JdbcStatements(
                     dialect == Dialect.SQLITE
                             ? DriverManager.getConnection(url, properties)
                             : PostgresConnections.open(url, properties));
@@ -66,9 +62,9 @@ final class DatabaseConnection implements AutoCloseable {
         open();
     }
 
-    /** Runs statements that are committed one by one. */
-    <T> T autoCommit(Work<T> work) throws SQLException {
-        Statements current = open();
+    @Override
+    public <T> T autoCommit(Work<T> work) throws SQLException {
+        JdbcStatements current = open();
         try {
             current.connection().setAutoCommit(true);
             return work.run(current);
@@ -80,9 +76,9 @@ final class DatabaseConnection implements AutoCloseable {
         }
     }
 
-    /** Runs statements that are committed together. */
-    <T> T transaction(Work<T> work) throws SQLException {
-        Statements current = open();
+    @Override
+    public <T> T transaction(Work<T> work) throws SQLException {
+        JdbcStatements current = open();
         try {
             current.connection().setAutoCommit(false);
             T result = work.run(current);
@@ -129,13 +125,13 @@ final class DatabaseConnection implements AutoCloseable {
         }
     }
 
-    /** Whether there is no usable connection. */
-    boolean isBroken() {
+    @Override
+    public boolean isBroken() {
         return open == null;
     }
 
     private void closeIfBroken() {
-        Statements current = open;
+        JdbcStatements current = open;
         try {
             if (current != null && !current.connection().isValid(VALIDATION_SECONDS)) {
                 close();
@@ -147,7 +143,7 @@ final class DatabaseConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        Statements current = open;
+        JdbcStatements current = open;
         open = null;
         if (current != null) {
             try {

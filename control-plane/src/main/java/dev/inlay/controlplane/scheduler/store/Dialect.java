@@ -9,14 +9,14 @@ import java.util.Properties;
 /** The databases that the scheduler supports, and how they differ. */
 enum Dialect {
     /** A file, for one replica. Committed data survives a power failure. */
-    SQLITE("jdbc:sqlite:", "text", "blob", "") {
+    SQLITE("jdbc:sqlite:") {
         @Override
         Properties defaults() {
             return properties("journal_mode", "WAL", "synchronous", "FULL", "busy_timeout", "10000");
         }
     },
 
-    POSTGRESQL("jdbc:postgresql:", "text collate \"C\"", "bytea", " for update skip locked") {
+    POSTGRESQL("jdbc:postgresql:") {
         @Override
         Properties defaults() {
             return properties("connectTimeout", "5", "socketTimeout", "30", "ApplicationName", "inlay-scheduler");
@@ -24,15 +24,9 @@ enum Dialect {
     };
 
     private final String urlPrefix;
-    private final String text;
-    private final String bytes;
-    private final String skipLocked;
 
-    Dialect(String urlPrefix, String text, String bytes, String skipLocked) {
+    Dialect(String urlPrefix) {
         this.urlPrefix = urlPrefix;
-        this.text = text;
-        this.bytes = bytes;
-        this.skipLocked = skipLocked;
     }
 
     /** @throws IllegalArgumentException if the database is not supported */
@@ -62,20 +56,6 @@ enum Dialect {
 
     /** Connection properties; the URL can replace them. */
     abstract Properties defaults();
-
-    /** The type of text that is ordered by bytes, so that all keys with a prefix are neighbours. */
-    String text() {
-        return text;
-    }
-
-    String bytes() {
-        return bytes;
-    }
-
-    /** The end of a select statement that leaves out rows that another replica is claiming. */
-    String skipLocked() {
-        return skipLocked;
-    }
 
     private static Properties properties(String... namesAndValues) {
         Properties properties = new Properties();

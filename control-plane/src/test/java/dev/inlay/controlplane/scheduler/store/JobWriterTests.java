@@ -2,6 +2,7 @@ package dev.inlay.controlplane.scheduler.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.job.internal.sql.JobWriter;
 import dev.inlay.job.internal.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +52,7 @@ class JobWriterTests {
 
     private List<Integer> count() {
         return queue.transaction(
-                        database -> database.query("select count(*) from numbers", none -> {}, row -> row.getInt(1)))
+                        database -> database.query("select count(*) as total from numbers", none -> {}, row -> row.getInt("total")))
                 .blockOptional(LIMIT)
                 .orElseThrow();
     }

@@ -53,7 +53,7 @@ public final class Dispatcher {
 
     private static final class Stream {
         private final long id;
-        private final Subscription subscription;
+        private Subscription subscription;
         private final Map<Long, Delivery> running = new LinkedHashMap<>();
         private long lastDelivery;
 
@@ -101,7 +101,26 @@ public final class Dispatcher {
     public List<Effect> connect(long id, Subscription subscription) {
         Stream stream = new Stream(id, subscription);
         streams.put(id, stream);
+        return subscribe(stream);
+    }
+
+    /** A stream accepts other targets from now on. Its running triggers go on. */
+    public List<Effect> change(long id, Subscription subscription) {
+        Stream stream = streams.get(id);
+        if (stream == null) {
+            return List.of();
+        }
+        List<Target> previous = subscriptionTargets(stream);
+        previous.forEach(target -> target.streams.remove(stream));
+        stream.subscription = subscription;
+        List<Effect> effects = subscribe(stream);
+        previous.forEach(target -> startWaiting(target, effects));
+        return effects;
+    }
+
+    private List<Effect> subscribe(Stream stream) {
         List<Effect> effects = new ArrayList<>();
+        Subscription subscription = stream.subscription;
         for (String name : subscription.targets()) {
             Target target = targets.computeIfAbsent(name, Target::new);
             target.streams.add(stream);
@@ -227,7 +246,7 @@ public final class Dispatcher {
     /** Whether parked triggers of a target can be delivered now. */
     public boolean accepts(String name) {
         Target target = targets.get(name);
-        return target != null && !target.hasParked;
+        return target != null && !target.streams.isEmpty() && !target.hasParked;
     }
 
     /** The number of open streams. */
@@ -245,6 +264,14 @@ public final class Dispatcher {
     /** The number of triggers that wait or run here. */
     public int claimed() {
         return targets.values().stream().mapToInt(target -> target.queue.size()).sum();
+    }
+
+    /** The triggers that wait or run here. */
+    List<Trigger> triggers() {
+        List<Trigger> all = new ArrayList<>();
+        targets.values().forEach(target -> target.queue.waiting().forEach(all::add));
+        streams.values().forEach(stream -> stream.running.values().forEach(delivery -> all.add(delivery.trigger())));
+        return all;
     }
 
     private @Nullable Delivery remove(long id, long deliveryId) {
@@ -273,7 +300,9 @@ public final class Dispatcher {
     private void startWaiting(Target target, List<Effect> effects) {
         if (target.streams.isEmpty()) {
             target.queue.clear().forEach(trigger -> effects.add(new Park(trigger)));
-            targets.remove(target.name);
+            if (target.queue.size() == 0) {
+                targets.remove(target.name);
+            }
             return;
         }
         Instant now = time.now();

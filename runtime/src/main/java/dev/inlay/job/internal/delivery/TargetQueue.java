@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +110,10 @@ final class TargetQueue {
         removed.forEach(ticket -> bytes -= ticket.trigger().bytes());
         removed.sort(Comparator.comparingLong(Ticket::order));
         return removed.stream().map(Ticket::trigger).toList();
+    }
+
+    Stream<Trigger> waiting() {
+        return lanes.values().stream().flatMap(lane -> lane.waiting.stream()).map(Ticket::trigger);
     }
 
     /** Replaces the limits. What runs already goes on. */

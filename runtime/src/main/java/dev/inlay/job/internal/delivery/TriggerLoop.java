@@ -3,6 +3,7 @@ package dev.inlay.job.internal.delivery;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.store.JobStore;
@@ -16,11 +17,13 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,9 @@ public final class TriggerLoop {
     private static final Duration PARKED_CHECK = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+    /** A claim whose reply was lost can be committed after the search for it. */
+    private static final Duration RECOVERY_INTERVAL = Duration.ofMinutes(1);
+
     private final JobStore store;
     private final JobTimes times;
     private final TriggerListener listener;
@@ -74,6 +80,29 @@ public final class TriggerLoop {
 
     /** The database may have given triggers to this replica of which it does not know. */
     private volatile boolean hasLostClaims;
+
+    /** Claimed triggers that the dispatcher does not have, because they are being created or their results are being written. */
+    private final Set<Transit> inTransit = ConcurrentHashMap.newKeySet();
+
+    private long recoveredAt;
+    private boolean isRecovering;
+
+    /** Compared by identity: a trigger can be claimed again before the reply to its last write has arrived. */
+    private static final class Transit {
+        private final Trigger trigger;
+
+        Transit(Trigger trigger) {
+            this.trigger = trigger;
+        }
+    }
+
+    private record Claim(String key, long generation, int triggered, int failures) {
+
+        static Claim of(Trigger trigger) {
+            Progress progress = trigger.progress();
+            return new Claim(trigger.key(), trigger.generation(), progress.triggered(), progress.failures());
+        }
+    }
 
     /**
      * @param claimedBytes the memory for claimed triggers, without their data
@@ -116,6 +145,11 @@ public final class TriggerLoop {
             loop.schedule(() -> apply(dispatcher.finish(id, delivery, outcome)));
         }
 
+        /** The application accepts other targets from now on. The results of its running triggers still count. */
+        public void change(Subscription subscription) {
+            loop.schedule(() -> apply(dispatcher.change(id, subscription)));
+        }
+
         /** The stream has ended. Its triggers are delivered again. Can be called again. */
         public void close() {
             loop.schedule(() -> disconnect(id));
@@ -125,7 +159,8 @@ public final class TriggerLoop {
     /** Starts to claim due jobs. The replica must have joined. */
     public void start() {
         loop.schedule(() -> {
-            isRunning = true;
+            isRunning = !isStopping;
+            recoveredAt = time.nanoTime();
             wakeAt(time.now());
             claimNextParked();
             parkedCheck.update(loop.schedulePeriodically(
@@ -172,18 +207,25 @@ public final class TriggerLoop {
         return Mono.defer(() -> {
             Instant due = first.progress().due();
             boolean isDue = !isStopping && !due.isAfter(time.now());
-            Mono<Boolean> creation = store.create(first, isDue, data, overwrite);
-            return (isDue ? creation.doOnError(this::checkClaims) : creation).doOnNext(created -> {
-                if (created) {
-                    loop.schedule(() -> {
-                        if (isDue) {
+            if (!isDue) {
+                return store.create(first, false, data, overwrite)
+                        .doOnNext(created -> loop.schedule(() -> wakeAt(due)));
+            }
+            Transit transit = new Transit(first);
+            inTransit.add(transit);
+            return store.create(first, true, data, overwrite)
+                    .doOnNext(created -> loop.schedule(() -> {
+                        inTransit.remove(transit);
+                        if (created) {
                             apply(dispatcher.trigger(List.of(first)));
-                        } else {
-                            wakeAt(due);
                         }
-                    });
-                }
-            });
+                    }))
+                    .doOnError(error -> {
+                        inTransit.remove(transit);
+                        checkClaims(error);
+                    })
+                    // The job is claimed even if the caller does not wait.
+                    .cache();
         });
     }
 
@@ -203,13 +245,12 @@ public final class TriggerLoop {
 
     /** Forgets the claimed triggers, because other replicas have taken them over. */
     public void forgetTriggers() {
-        hasLostClaims = false;
         loop.schedule(dispatcher::forgetTriggers);
     }
 
-    /** Whether triggers may be claimed by this replica without its knowledge. Only another registration frees them. */
-    public boolean hasLostClaims() {
-        return hasLostClaims;
+    /** Looks for triggers that this replica has claimed without its knowledge, and delivers them. Those in progress are not repeated. */
+    public void recoverClaims() {
+        hasLostClaims = true;
     }
 
     private void checkClaims(Throwable error) {
@@ -266,7 +307,7 @@ public final class TriggerLoop {
     }
 
     private void load(List<Trigger> triggers, Consumer<List<Optional<Any>>> result) {
-        retry(store.load(triggers)).subscribe(data -> loop.schedule(() -> result.accept(data)));
+        retry(store.load(triggers)).subscribe(data -> loop.schedule(() -> result.accept(data)), this::abandoned);
     }
 
     private void finish(Delivery delivery, Outcome outcome) {
@@ -287,11 +328,14 @@ public final class TriggerLoop {
             TriggerLog.usedUp(nameOf(trigger), outcome);
         }
         NextAttempt next = step.next();
-        write(step.isUsedUp() ? store.fail(trigger, next, now, outcome.reason()) : store.finish(trigger, next), () -> {
-            if (next != null) {
-                wakeAt(next.at());
-            }
-        });
+        write(
+                trigger,
+                step.isUsedUp() ? store.fail(trigger, next, now, outcome.reason()) : store.finish(trigger, next),
+                () -> {
+                    if (next != null) {
+                        wakeAt(next.at());
+                    }
+                });
     }
 
     private static String nameOf(Trigger trigger) {
@@ -302,7 +346,7 @@ public final class TriggerLoop {
 
     private void park(Trigger trigger) {
         listener.undelivered(trigger.target());
-        write(store.park(trigger), () -> {
+        write(trigger, store.park(trigger), () -> {
             // An application may have connected in the meantime.
             if (dispatcher.accepts(trigger.target())) {
                 claimParked(trigger.target());
@@ -310,7 +354,9 @@ public final class TriggerLoop {
         });
     }
 
-    private void write(Mono<Void> write, Runnable then) {
+    private void write(Trigger trigger, Mono<Void> write, Runnable then) {
+        Transit transit = new Transit(trigger);
+        inTransit.add(transit);
         pendingWrites++;
         retry(write)
                 .subscribe(
@@ -318,6 +364,7 @@ public final class TriggerLoop {
                         error -> LOG.error("The result of a trigger could not be stored", error),
                         () -> loop.schedule(() -> {
                             pendingWrites--;
+                            inTransit.remove(transit);
                             then.run();
                             checkIdle();
                         }));
@@ -352,8 +399,47 @@ public final class TriggerLoop {
         }
         isClaiming = true;
         alarmAt = Instant.MAX;
+        if (!isClaimingParked && needsRecovery()) {
+            recover();
+            return;
+        }
         store.claimDue(time.now(), CLAIM_BATCH)
                 .subscribe(claimed -> loop.schedule(() -> claimed(claimed)), error -> loop.schedule(() -> fail(error)));
+    }
+
+    private boolean needsRecovery() {
+        return hasLostClaims || time.since(recoveredAt).compareTo(RECOVERY_INTERVAL) > 0;
+    }
+
+    /** No other claim is under way. So a trigger of which the database knows, but not this object before or after, has been lost. */
+    private void recover() {
+        hasLostClaims = false;
+        isRecovering = true;
+        Set<Claim> known = knownClaims();
+        store.claimed()
+                .subscribe(
+                        claimed -> loop.schedule(() -> {
+                            known.addAll(knownClaims());
+                            isRecovering = false;
+                            recoveredAt = time.nanoTime();
+                            List<Trigger> lost = claimed.stream()
+                                    .filter(trigger -> !known.contains(Claim.of(trigger)))
+                                    .toList();
+                            claimed(new JobStore.Claimed(lost, time.now()));
+                            claimNextParked();
+                        }),
+                        error -> loop.schedule(() -> {
+                            isRecovering = false;
+                            hasLostClaims = true;
+                            fail(error);
+                        }));
+    }
+
+    private Set<Claim> knownClaims() {
+        Set<Claim> known = new HashSet<>();
+        inTransit.forEach(transit -> known.add(Claim.of(transit.trigger)));
+        dispatcher.triggers().forEach(trigger -> known.add(Claim.of(trigger)));
+        return known;
     }
 
     private void claimed(JobStore.Claimed claimed) {
@@ -409,20 +495,28 @@ public final class TriggerLoop {
     }
 
     private void claimNextParked() {
-        if (isClaimingParked || !isRunning || parkedTargets.isEmpty()) {
+        if (isClaimingParked || isRecovering || hasLostClaims || !isRunning || parkedTargets.isEmpty()) {
             return;
         }
         String target = parkedTargets.iterator().next();
         parkedTargets.remove(target);
         isClaimingParked = true;
         retry(store.claimParked(target, CLAIM_BATCH).doOnError(this::checkClaims))
-                .subscribe(triggers -> loop.schedule(() -> {
-                    isClaimingParked = false;
-                    apply(dispatcher.trigger(triggers));
-                    if (triggers.size() == CLAIM_BATCH && dispatcher.accepts(target)) {
-                        parkedTargets.add(target);
-                    }
-                    claimNextParked();
-                }));
+                .subscribe(
+                        triggers -> loop.schedule(() -> {
+                            isClaimingParked = false;
+                            apply(dispatcher.trigger(triggers));
+                            if (triggers.size() == CLAIM_BATCH && dispatcher.accepts(target)) {
+                                parkedTargets.add(target);
+                            }
+                            claimNextParked();
+                        }),
+                        this::abandoned);
+    }
+
+    private void abandoned(Throwable error) {
+        if (!isClosed) {
+            LOG.error("Triggers cannot be read", error);
+        }
     }
 }

@@ -34,6 +34,7 @@ public final class JobMover {
     private final @Nullable SchedulerLocation own;
     private final JobSource stored;
     private final Function<String, JobSource> files;
+    private final @Nullable FormerCluster former;
     private final TimeSource time;
     private final Mono<JobUser> self;
     private final AtomicBoolean hasLoggedWait = new AtomicBoolean();
@@ -46,6 +47,7 @@ public final class JobMover {
      * @param own where the target is; null if it is in this process
      * @param stored the jobs in the state store
      * @param files returns the jobs in a database of {@code inlay run}
+     * @param former null unless the application leaves a cluster
      */
     public JobMover(
             AppIdentity app,
@@ -54,21 +56,23 @@ public final class JobMover {
             @Nullable SchedulerLocation own,
             JobSource stored,
             Function<String, JobSource> files,
+            @Nullable FormerCluster former,
             TimeSource time) {
         this.records = new JobRecordStore(store, app);
         this.target = target;
         this.own = own;
         this.stored = stored;
         this.files = files;
+        this.former = former;
         this.time = time;
         this.self = Mono.fromSupplier(() -> JobUser.current(own == null))
                 .subscribeOn(Schedulers.boundedElastic())
                 .cache();
     }
 
-    /** Whether jobs can outlast this process in its state store. Otherwise there is nothing to do. */
+    /** Whether jobs can outlast this process in its state store, or come from a cluster. Otherwise there is nothing to do. */
     boolean isEnabled() {
-        return records.isDurable();
+        return former != null || records.isDurable();
     }
 
     /** See {@link JobRecord#epoch}; null while that is not known. */
@@ -78,6 +82,29 @@ public final class JobMover {
 
     /** Moves what can be moved now. Returns false if other instances still use some jobs, so that it is to be called again. */
     Mono<Boolean> move() {
+        return (former == null ? Mono.just(true) : moveFrom(former))
+                .flatMap(isDone -> records.isDurable()
+                        ? moveByRecord().map(isAlsoDone -> isDone && isAlsoDone)
+                        : Mono.just(isDone));
+    }
+
+    /** Needs no record: the member list says who uses the jobs. */
+    private Mono<Boolean> moveFrom(FormerCluster cluster) {
+        String origin = cluster.location().describe();
+        return cluster.isInUse().timeout(JobTransfer.TIMEOUT, time.scheduler()).flatMap(isInUse -> {
+            if (!isInUse) {
+                return JobTransfer.run(cluster.jobs(), origin, target, time).thenReturn(true);
+            }
+            if (!hasLoggedWait.getAndSet(true)) {
+                LOG.info(
+                        "The jobs and reminders in {} move here when the application's last member has stopped",
+                        origin);
+            }
+            return Mono.just(false);
+        });
+    }
+
+    private Mono<Boolean> moveByRecord() {
         Mono<Boolean> isInUse = records.read().hasElement().flatMap(exists -> exists ? Mono.just(true) : hasJobs());
         return isInUse.filter(Boolean::booleanValue)
                 .flatMap(used -> register())
@@ -101,7 +128,8 @@ public final class JobMover {
 
     /** Records that this instance has jobs, unless that has been done. */
     Mono<Void> recordUse() {
-        return Mono.defer(() -> isRegistered ? Mono.empty() : register().then());
+        return Mono.defer(() ->
+                isRegistered || !records.isDurable() ? Mono.empty() : register().then());
     }
 
     private Mono<JobRecord> register() {
@@ -132,6 +160,15 @@ public final class JobMover {
         if (previous == null || (own != null && own.mayBeSameAs(previous))) {
             return fromStore;
         }
+        if (former != null && previous.equals(former.location())) {
+            // The record names the cluster until it is empty, for the warning of a start without it.
+            return former.jobs()
+                    .hasJobs()
+                    .filter(hasJobs -> !hasJobs)
+                    .flatMap(empty ->
+                            update(latest -> previous.equals(latest.scheduler()) ? latest.withScheduler(own) : latest))
+                    .then(fromStore);
+        }
         Optional<JobUser> other = record.otherUser(user, false);
         return unlessUsed(other, previous.describe(), Mono.defer(() -> takeOver(previous, user)))
                 .flatMap(isDone -> fromStore.map(isAlsoDone -> isDone && isAlsoDone));
@@ -153,8 +190,13 @@ public final class JobMover {
 
     private Mono<JobRecord> takeOver(SchedulerLocation previous, JobUser user) {
         String file = previous.file();
+        if (previous.inCluster()) {
+            return leaveBehind(
+                    previous,
+                    "they move only if the instance still has that property; see 'When the scheduler changes' in the guide to jobs");
+        }
         // Another service might use this very file, and would lose each job that it "already has".
-        if (file == null || own != null) {
+        if (file == null || (own != null && !own.inCluster())) {
             return leaveBehind(
                     previous,
                     "they move only between the state store and a scheduler, and back only from that of inlay run");
@@ -162,7 +204,7 @@ public final class JobMover {
         return JobTransfer.run(files.apply(file), previous.describe(), target, time)
                 .filter(Boolean::booleanValue)
                 .flatMap(isEmpty -> update(
-                        record -> record.otherUser(user, false).isPresent() ? record : record.withScheduler(null)))
+                        record -> record.otherUser(user, false).isPresent() ? record : record.withScheduler(own)))
                 .onErrorResume(
                         UnreadableSourceException.class, error -> leaveBehind(previous, ErrorMessages.of(error)));
     }

@@ -171,6 +171,11 @@ public final class MovingJobScheduler implements JobScheduler {
     }
 
     @Override
+    public boolean isShared() {
+        return delegate.isShared();
+    }
+
+    @Override
     public FailedTriggers failedTriggers() {
         return delegate.failedTriggers();
     }

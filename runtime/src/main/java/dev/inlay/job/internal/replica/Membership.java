@@ -47,7 +47,7 @@ public final class Membership {
 
     /**
      * @param id unique among the replicas
-     * @param address host and port for applications
+     * @param address host and port for applications; empty if it serves only its own process
      * @param availability is told whether the database is available
      * @param replaced is called if another process registers with the same id
      */
@@ -70,7 +70,12 @@ public final class Membership {
 
     /** Registers this replica and keeps it registered. Waits as long as the database is not available. */
     public void start() {
-        renewals.update(Flux.interval(Duration.ZERO, PERIOD, time.scheduler())
+        start(PERIOD.multipliedBy(ReplicaWatch.MAX_MISSED));
+    }
+
+    /** @param patience how long a replica may be silent; the same for all */
+    public void start(Duration patience) {
+        renewals.update(Flux.interval(Duration.ZERO, patience.dividedBy(ReplicaWatch.MAX_MISSED), time.scheduler())
                 .onBackpressureDrop()
                 .concatMap(tick -> renew().or(reportSilence()).onErrorResume(this::fail), 1)
                 .subscribe());
@@ -97,20 +102,25 @@ public final class Membership {
         return store.join(id, address)
                 .doOnNext(joined -> {
                     self = joined;
-                    LOG.info("Registered as {} with address {}", id, address);
+                    LOG.info("Registered as {}", address.isEmpty() ? id : id + " with address " + address);
                     triggers.start();
                 })
                 .then(Mono.defer(this::renew));
     }
 
     private Mono<Void> update(Replica current, List<Replica> registered) {
-        if (store.mayHaveLostWrites()) {
-            LOG.warn("The database has failed over or restarted: the jobs of this replica are claimed again");
-            return registerAgain();
-        }
-        availability.available().run();
         Optional<Replica> own =
                 registered.stream().filter(each -> each.id().equals(id)).findFirst();
+        if (store.mayHaveLostWrites()) {
+            watch.databaseRestarted();
+            if (own.filter(current::isSameRun).isEmpty()) {
+                LOG.warn("The database has failed over or restarted: the jobs of this replica are claimed again");
+                return registerAgain();
+            }
+            LOG.info("The database has failed over or restarted: triggers whose results it has lost are repeated");
+            triggers.recoverClaims();
+        }
+        availability.available().run();
         if (own.isEmpty()) {
             LOG.warn("The other replicas have taken over the jobs of this one, because it did not respond");
             return registerAgain();
@@ -119,10 +129,6 @@ public final class Membership {
             stop();
             replaced.run();
             return Mono.empty();
-        }
-        if (triggers.hasLostClaims()) {
-            LOG.warn("The connection to the database broke while jobs were claimed: they are claimed again");
-            return registerAgain();
         }
         publish(registered.stream().map(Replica::address).sorted().toList());
         return Flux.fromIterable(watch.update(current, registered))

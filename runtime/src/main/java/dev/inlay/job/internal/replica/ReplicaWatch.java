@@ -18,7 +18,15 @@ final class ReplicaWatch {
 
     private Map<String, Seen> seen = Map.of();
 
+    private int grace;
+
     private record Seen(Replica replica, int missed) {}
+
+    /** The database is back, which the others may notice later than this replica. They get twice the time. */
+    void databaseRestarted() {
+        seen = Map.of();
+        grace = 2 * MAX_MISSED;
+    }
 
     /**
      * Compares the replicas with those at the previous renewal.
@@ -35,6 +43,10 @@ final class ReplicaWatch {
             }
         }
         seen = next;
+        if (grace > 0) {
+            grace--;
+            return List.of();
+        }
         return next.values().stream()
                 .filter(each -> each.missed() >= MAX_MISSED)
                 .map(Seen::replica)

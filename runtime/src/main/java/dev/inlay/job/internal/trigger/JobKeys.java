@@ -1,7 +1,10 @@
 package dev.inlay.job.internal.trigger;
 
+import dev.inlay.component.AppIdentity;
 import dev.inlay.protocol.scheduler.v1.JobMetadata;
+import dev.inlay.protocol.scheduler.v1.JobTargetMetadata;
 import dev.inlay.protocol.scheduler.v1.TargetActorReminder;
+import dev.inlay.protocol.scheduler.v1.TargetJob;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobNames;
 import dev.inlay.scheduler.JobTarget;
@@ -37,6 +40,21 @@ public final class JobKeys {
                     + " bytes (expected: shorter names of job, actor and application)");
         }
         return key;
+    }
+
+    /** A target of an application, as the protocol has it. */
+    public static JobMetadata metadata(AppIdentity app, JobTarget target) {
+        JobTargetMetadata.Builder type = JobTargetMetadata.newBuilder();
+        if (target instanceof JobTarget.Actor actor) {
+            type.setActor(TargetActorReminder.newBuilder().setType(actor.type()).setId(actor.id()));
+        } else {
+            type.setJob(TargetJob.getDefaultInstance());
+        }
+        return JobMetadata.newBuilder()
+                .setAppId(app.appId())
+                .setNamespace(app.namespaceOrDefault())
+                .setTarget(type)
+                .build();
     }
 
     /** The key of a job as the runtime knows it. */

@@ -1,8 +1,7 @@
-package dev.inlay.controlplane.scheduler.store;
+package dev.inlay.job.internal.sql;
 
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.Replica;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +31,7 @@ final class ReplicaTable {
                         + ") values (?, ?, ?, 0) on conflict (id) do update set run"
                         + " = excluded.run, address = excluded.address, renewals = 0",
                 statement -> {
-                    statement.setString(1, next.id());
+                    statement.setKey(1, next.id());
                     statement.setLong(2, next.run());
                     statement.setString(3, next.address());
                 });
@@ -54,15 +53,19 @@ final class ReplicaTable {
 
     private static List<Replica> all(Statements database) throws SQLException {
         return database.query(
-                "select " + REPLICA + " from inlay_scheduler_replicas order by id",
-                none -> {},
-                row -> new Replica(row.getString(1), row.getLong(2), row.getString(3), row.getLong(4)));
+                "select " + REPLICA + " from inlay_scheduler_replicas where id >= ? and id < ? order by id",
+                statement -> {
+                    statement.setKey(1, "");
+                    statement.setKey(2, SqlJobStore.AFTER_ALL_KEYS);
+                },
+                row -> new Replica(
+                        row.getKey("id"), row.getLong("run"), row.getString("address"), row.getLong("renewals")));
     }
 
     boolean expel(Statements database, Replica replica) throws SQLException {
         int removed = database.update(
                 "delete from inlay_scheduler_replicas where id = ? and run = ? and renewals = ?", statement -> {
-                    statement.setString(1, replica.id());
+                    statement.setKey(1, replica.id());
                     statement.setLong(2, replica.run());
                     statement.setLong(3, replica.renewals());
                 });
@@ -76,8 +79,8 @@ final class ReplicaTable {
         return true;
     }
 
-    private void setSelf(PreparedStatement statement) throws SQLException {
-        statement.setString(1, self.id());
+    private void setSelf(Statements.Binder statement) throws SQLException {
+        statement.setKey(1, self.id());
         statement.setLong(2, self.run());
     }
 
@@ -90,9 +93,10 @@ final class ReplicaTable {
         registered.forEach(replica -> owned.add(CLAIMED_BY + replica.run()));
         for (String queue : claimed) {
             if (!owned.contains(queue)) {
-                database.update(
-                        "update inlay_jobs set queue = 'scheduled' where queue = ?",
-                        statement -> statement.setString(1, queue));
+                database.update("update inlay_jobs set queue = ? where queue = ?", statement -> {
+                    statement.setKey(1, SqlJobStore.SCHEDULED);
+                    statement.setKey(2, queue);
+                });
             }
         }
         return registered;
@@ -108,10 +112,10 @@ final class ReplicaTable {
         return database.query(
                 sql,
                 statement -> {
-                    statement.setString(1, range.from());
-                    statement.setString(2, range.to());
-                    statement.setString(3, range.to());
+                    statement.setKey(1, range.from());
+                    statement.setKey(2, range.to());
+                    statement.setKey(3, range.to());
                 },
-                row -> row.getString(1));
+                row -> row.getKey("queue"));
     }
 }

@@ -1,14 +1,14 @@
-package dev.inlay.controlplane.scheduler.store;
+package dev.inlay.job.internal.sql;
 
 import dev.inlay.job.internal.store.StoreException;
 import java.sql.SQLException;
 
 /** The connection broke during a commit, so nobody knows whether the database has executed it. */
-final class LostCommitException extends SQLException {
+public final class LostCommitException extends SQLException {
 
     private static final long serialVersionUID = 1;
 
-    LostCommitException(SQLException cause) {
+    public LostCommitException(SQLException cause) {
         super(cause.getMessage(), cause.getSQLState(), cause);
     }
 

@@ -1,4 +1,4 @@
-package dev.inlay.controlplane.scheduler;
+package dev.inlay.testkit.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -39,12 +39,12 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** What an application can rely on, whether it keeps its jobs itself or the scheduler of the control plane does. */
+/** What an application can rely on, whether it keeps its jobs itself, or a cluster or the control plane does. */
 @SuppressWarnings("NullAway.Init")
-abstract class SchedulerContract {
+public abstract class SchedulerContract {
 
-    static final AppIdentity SHOP = new AppIdentity("shop", "");
-    static final Duration LIMIT = Duration.ofSeconds(60);
+    protected static final AppIdentity SHOP = new AppIdentity("shop", "");
+    protected static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final JobKey REPORT = new JobKey(JobTarget.APPLICATION, "report");
     private static final JobKey EXPIRE = new JobKey(JobTarget.actor("Cart", "42"), "expire");
@@ -54,20 +54,20 @@ abstract class SchedulerContract {
     private static final Mono<Void> FAILURE = Mono.error(new IllegalStateException("out of\npaper"));
 
     private final SkippingClock clock = new SkippingClock();
-    final TimeSource time = TimeSource.of(clock);
+    protected final TimeSource time = TimeSource.of(clock);
 
     private final List<DueJob> received = new CopyOnWriteArrayList<>();
     private volatile Mono<Void> response = Mono.empty();
     private JobScheduler scheduler;
 
     /** Starts a scheduler with what the previous one has stored. */
-    abstract JobScheduler start();
+    protected abstract JobScheduler start();
 
     /** Stops what {@link #start} has started apart from its result. */
-    abstract void stop();
+    protected abstract void stop();
 
     /** Stores a job of the application without any check, as another release may have. The scheduler is stopped. */
-    abstract void store(Job job, Instant due) throws SQLException;
+    protected abstract void store(Job job, Instant due) throws SQLException;
 
     @BeforeEach
     void open() {

@@ -1,4 +1,4 @@
-package dev.inlay.controlplane.scheduler.store;
+package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.store.FailedJobs;
@@ -8,8 +8,6 @@ import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -22,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * of its own ({@link JobKeys#failedOf}) in the queue {@code failed}, where {@code due_at} is the time of the failure. A retry only moves
  * it to the queue of scheduled jobs. Releases that know no failed triggers never look at that queue or those keys.
  */
-final class FailedRows {
+public final class FailedRows {
 
-    private static final String FAILED = JdbcJobStore.IN_RANGE + " and queue = 'failed'";
+    private static final String FAILED = SqlJobStore.IN_RANGE + " and queue = 'failed'";
     private static final String KEPT = FAILED + " and due_at > ?";
     private static final String WITH_ID =
             " and substr(job_key, length(job_key) - " + (FailedJobs.ID_LENGTH - 1) + ") = ?";
@@ -32,7 +30,7 @@ final class FailedRows {
     private FailedRows() {}
 
     /** A failed trigger, and its job without data. */
-    record Row(FailedTrigger trigger, NamedJob job) {}
+    public record Row(FailedTrigger trigger, NamedJob job) {}
 
     /**
      * Copies a trigger that is in this queue, in place of an earlier one of the same registration, or under the next id while that one
@@ -49,12 +47,12 @@ final class FailedRows {
 
     private static boolean isClaimed(Statements database, Trigger trigger, String queue) throws SQLException {
         List<String> keys = database.query(
-                "select job_key from inlay_jobs" + JdbcJobStore.CLAIMED,
+                "select job_key from inlay_jobs" + SqlJobStore.CLAIMED,
                 statement -> {
                     JobRows.setTrigger(statement, 1, trigger);
-                    statement.setString(5, queue);
+                    statement.setKey(5, queue);
                 },
-                row -> row.getString(1));
+                row -> row.getKey("job_key"));
         return !keys.isEmpty();
     }
 
@@ -64,32 +62,32 @@ final class FailedRows {
             throws SQLException {
         boolean isRetry = JobKeys.isFailed(trigger.key());
         int copied = database.update(
-                JdbcJobStore.INTO
+                SqlJobStore.INTO
                         + " select ?, ?, 0, failures + 1, 'failed', ?, tick_at, created_at, ?, data from inlay_jobs"
-                        + JdbcJobStore.CLAIMED + JdbcJobStore.OR_REPLACE
+                        + SqlJobStore.CLAIMED + SqlJobStore.OR_REPLACE
                         + (isRetry ? "" : " where inlay_jobs.queue = 'failed'"),
                 statement -> {
-                    statement.setString(1, FailedJobs.key(trigger, id));
+                    statement.setKey(1, FailedJobs.key(trigger, id));
                     statement.setLong(2, ThreadLocalRandom.current().nextLong());
                     statement.setLong(3, Micros.of(failed));
                     statement.setBytes(4, FailedJobs.definition(trigger, reason).toByteArray());
                     JobRows.setTrigger(statement, 5, trigger);
-                    statement.setString(9, queue);
+                    statement.setKey(9, queue);
                 });
         return copied > 0;
     }
 
     /** @param id null for all */
-    static int count(Statements database, String prefix, @Nullable String id, Instant now) throws SQLException {
+    public static int count(Statements database, String prefix, @Nullable String id, Instant now) throws SQLException {
         return database.query(
-                        "select count(*) from inlay_jobs" + kept(id),
+                        "select count(*) as total from inlay_jobs" + kept(id),
                         statement -> setKept(statement, 1, prefix, id, now),
-                        row -> row.getInt(1))
+                        row -> row.getInt("total"))
                 .get(0);
     }
 
     /** Newest first. */
-    static List<Row> list(Statements database, String prefix, int limit, boolean withData, Instant now)
+    public static List<Row> list(Statements database, String prefix, int limit, boolean withData, Instant now)
             throws SQLException {
         return database.query(
                 "select " + JobRows.TRIGGER + ", due_at,"
@@ -104,28 +102,29 @@ final class FailedRows {
     }
 
     /** The prefix of the first application in a range that has failed triggers; null if there is none. */
-    static @Nullable String firstApplication(Statements database, KeyRange range) throws SQLException {
+    public static @Nullable String firstApplication(Statements database, KeyRange range) throws SQLException {
         List<String> keys = database.query(
                 "select job_key from inlay_jobs" + FAILED + " order by job_key limit 1",
                 statement -> {
-                    statement.setString(1, range.from());
-                    statement.setString(2, range.to());
+                    statement.setKey(1, range.from());
+                    statement.setKey(2, range.to());
                 },
-                row -> row.getString(1));
+                row -> row.getKey("job_key"));
         return keys.isEmpty() ? null : keys.get(0).substring(0, keys.get(0).length() - FailedJobs.ID_LENGTH);
     }
 
     /** @param id null for all */
-    static int retry(Statements database, String prefix, @Nullable String id, Instant now) throws SQLException {
-        return database.update(
-                "update inlay_jobs set queue = 'scheduled', failures = 0, due_at = ?" + kept(id), statement -> {
-                    statement.setLong(1, Micros.of(now));
-                    setKept(statement, 2, prefix, id, now);
-                });
+    public static int retry(Statements database, String prefix, @Nullable String id, Instant now) throws SQLException {
+        return database.update("update inlay_jobs set queue = ?, failures = 0, due_at = ?" + kept(id), statement -> {
+            statement.setKey(1, SqlJobStore.SCHEDULED);
+            statement.setLong(2, Micros.of(now));
+            setKept(statement, 3, prefix, id, now);
+        });
     }
 
     /** @param id null for all */
-    static int discard(Statements database, String prefix, @Nullable String id, Instant now) throws SQLException {
+    public static int discard(Statements database, String prefix, @Nullable String id, Instant now)
+            throws SQLException {
         return database.update(
                 "delete from inlay_jobs" + kept(id), statement -> setKept(statement, 1, prefix, id, now));
     }
@@ -134,7 +133,7 @@ final class FailedRows {
     static int trim(Statements database, String prefix, Retention retention, Instant now) throws SQLException {
         return database.update(
                 "delete from inlay_jobs where queue = 'failed' and job_key in (select job_key from (select job_key, due_at,"
-                        + " row_number() over newest as place, sum(" + JdbcJobStore.ROW_BYTES
+                        + " row_number() over newest as place, sum(" + SqlJobStore.ROW_BYTES
                         + ") over newest as total from inlay_jobs" + FAILED
                         + " window newest as (order by due_at desc, job_key)) ranked"
                         + " where due_at <= ? or place > ? or (place > 1 and total > ?))",
@@ -149,11 +148,11 @@ final class FailedRows {
         return id == null ? KEPT : KEPT + WITH_ID;
     }
 
-    private static void setKept(PreparedStatement statement, int index, String prefix, @Nullable String id, Instant now)
+    private static void setKept(Statements.Binder statement, int index, String prefix, @Nullable String id, Instant now)
             throws SQLException {
         KeyRange range = KeyRange.of(prefix);
-        statement.setString(index, range.from());
-        statement.setString(index + 1, range.to());
+        statement.setKey(index, range.from());
+        statement.setKey(index + 1, range.to());
         statement.setLong(index + 2, Micros.of(now.minus(Retention.MAX_AGE)));
         if (id != null) {
             // PostgreSQL fails for a text with a zero byte. No id has anything but digits.
@@ -161,7 +160,7 @@ final class FailedRows {
         }
     }
 
-    private static Row row(ResultSet row) throws SQLException {
+    private static Row row(Statements.Row row) throws SQLException {
         Trigger kept = JobRows.trigger(row);
         return new Row(
                 FailedJobs.listed(kept, Micros.toInstant(row.getLong("due_at")), row.getBytes("data_start")),

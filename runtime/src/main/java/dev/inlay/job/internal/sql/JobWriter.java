@@ -1,4 +1,4 @@
-package dev.inlay.controlplane.scheduler.store;
+package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.concurrent.RolledBackException;
@@ -27,7 +27,7 @@ import reactor.core.scheduler.Schedulers;
  *       order.
  * </ul>
  */
-final class JobWriter {
+public final class JobWriter {
 
     private static final int MAX_BATCH = 512;
 
@@ -37,7 +37,7 @@ final class JobWriter {
     /** What is assumed for the parameters of a statement, apart from the data of a job. */
     private static final int OPERATION_BYTES = 512;
 
-    private final DatabaseConnection database;
+    private final SqlSession database;
     private final Batcher<Operation<?>> batcher;
 
     private abstract static class Operation<T> {
@@ -61,9 +61,9 @@ final class JobWriter {
     }
 
     private static final class Several<T> extends Operation<T> {
-        private final DatabaseConnection.Work<T> work;
+        private final SqlSession.Work<T> work;
 
-        Several(DatabaseConnection.Work<T> work) {
+        Several(SqlSession.Work<T> work) {
             super(0);
             this.work = work;
         }
@@ -77,7 +77,7 @@ final class JobWriter {
      * @param database used by the writer only
      * @param writer a scheduler with one thread that may block
      */
-    JobWriter(DatabaseConnection database, Scheduler writer) {
+    public JobWriter(SqlSession database, Scheduler writer) {
         this.database = database;
         this.batcher = Batcher.<Operation<?>>builder("the connection", operation -> operation.bytes, this::write)
                 .batchCount(MAX_BATCH)
@@ -89,22 +89,22 @@ final class JobWriter {
     }
 
     /** Executes a statement, and returns the number of changed rows. */
-    Mono<Integer> update(String sql, Statements.Parameters parameters) {
+    public Mono<Integer> update(String sql, Statements.Parameters parameters) {
         return update(sql, 0, parameters);
     }
 
     /** The same for a statement whose parameters hold data of this size. */
-    Mono<Integer> update(String sql, long dataBytes, Statements.Parameters parameters) {
+    public Mono<Integer> update(String sql, long dataBytes, Statements.Parameters parameters) {
         return Mono.defer(() -> add(new Update(sql, dataBytes, parameters)));
     }
 
     /** Executes several statements. */
-    <T> Mono<T> transaction(DatabaseConnection.Work<T> work) {
+    public <T> Mono<T> transaction(SqlSession.Work<T> work) {
         return Mono.defer(() -> add(new Several<>(work)));
     }
 
     /** Rejects further operations, and completes after those that are waiting. */
-    Mono<Void> close() {
+    public Mono<Void> close() {
         return batcher.close();
     }
 
@@ -116,7 +116,7 @@ final class JobWriter {
 
     private Mono<Void> write(List<Operation<?>> batch) throws Exception {
         try {
-            DatabaseConnection.Work<Boolean> work = statements -> {
+            SqlSession.Work<Boolean> work = statements -> {
                 execute(statements, batch);
                 return true;
             };

@@ -1,4 +1,4 @@
-package dev.inlay.controlplane.scheduler.store;
+package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.TriggerLog;
@@ -18,20 +18,20 @@ import reactor.core.publisher.Mono;
  * The failed triggers in the database; see {@link FailedTriggers}. Methods take the {@linkplain JobKeys#failedOf prefix of an
  * application}, and fail with {@link StoreException}. Thread-safe and non-blocking.
  */
-final class JdbcFailedTriggers implements FailedTriggerStore {
+final class SqlFailedTriggers implements FailedTriggerStore {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
     /** Runs queries. */
     interface Reader {
-        <T> Mono<T> read(DatabaseConnection.Work<T> work);
+        <T> Mono<T> read(SqlSession.Work<T> work);
     }
 
     private final JobWriter writes;
     private final Reader reads;
     private final Set<String> waitingTrims = ConcurrentHashMap.newKeySet();
 
-    JdbcFailedTriggers(JobWriter writes, Reader reads) {
+    SqlFailedTriggers(JobWriter writes, Reader reads) {
         this.writes = writes;
         this.reads = reads;
     }

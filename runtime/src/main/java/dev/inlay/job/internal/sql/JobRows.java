@@ -1,4 +1,4 @@
-package dev.inlay.controlplane.scheduler.store;
+package dev.inlay.job.internal.sql;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.CodedInputStream;
@@ -10,21 +10,20 @@ import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
 import java.io.IOException;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Converts jobs to rows of the table and back. */
-final class JobRows {
+public final class JobRows {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
-    static final String TRIGGER = "job_key, generation, created_at, tick_at, triggered, failures, definition,"
+    public static final String TRIGGER = "job_key, generation, created_at, tick_at, triggered, failures, definition,"
             + " coalesce(length(data), 0) as data_bytes";
     static final String JOB = "definition, data";
     static final String CLAIMED = "job_key, generation, triggered, failures, data";
@@ -32,10 +31,10 @@ final class JobRows {
     private JobRows() {}
 
     /** Reads the columns of {@link #TRIGGER}. */
-    static Trigger trigger(ResultSet row) throws SQLException {
+    public static Trigger trigger(Statements.Row row) throws SQLException {
         NamedJob job = parse(row.getBytes("definition"));
         return new Trigger(
-                row.getString("job_key"),
+                row.getKey("job_key"),
                 row.getLong("generation"),
                 JobKeys.target(job.getMetadata()),
                 new Progress(
@@ -59,7 +58,7 @@ final class JobRows {
             } catch (SQLDataException | IllegalArgumentException e) {
                 LOG.error(
                         "Job {} is not triggered: {} (cure: replace or delete it)",
-                        row.getString("job_key"),
+                        row.getKey("job_key"),
                         e.getMessage());
                 return Stream.empty();
             }
@@ -67,7 +66,7 @@ final class JobRows {
     }
 
     /** Reads the columns of {@link #JOB}. */
-    static NamedJob job(ResultSet row) throws SQLException {
+    static NamedJob job(Statements.Row row) throws SQLException {
         NamedJob job = parse(row.getBytes("definition"));
         byte[] data = row.getBytes("data");
         if (data == null) {
@@ -79,7 +78,7 @@ final class JobRows {
     }
 
     /** @param data null for the default instance */
-    static Any data(byte @Nullable [] data) throws SQLException {
+    public static Any data(byte @Nullable [] data) throws SQLException {
         try {
             if (data == null) {
                 return Any.getDefaultInstance();
@@ -93,9 +92,9 @@ final class JobRows {
         }
     }
 
-    static NamedJob parse(byte[] definition) throws SQLException {
+    static NamedJob parse(byte @Nullable [] definition) throws SQLException {
         try {
-            return NamedJob.parseFrom(definition);
+            return NamedJob.parseFrom(Objects.requireNonNull(definition));
         } catch (InvalidProtocolBufferException e) {
             throw new SQLDataException("the definition of a job cannot be read", e);
         }
@@ -113,9 +112,9 @@ final class JobRows {
     }
 
     /** Reads the columns of {@link #CLAIMED}. */
-    static Claimed claimed(ResultSet row) throws SQLException {
+    static Claimed claimed(Statements.Row row) throws SQLException {
         return new Claimed(
-                row.getString("job_key"),
+                row.getKey("job_key"),
                 row.getLong("generation"),
                 row.getInt("triggered"),
                 row.getInt("failures"),
@@ -123,11 +122,11 @@ final class JobRows {
     }
 
     /** Sets the parameters of a statement that inserts a job. */
-    static void setRow(PreparedStatement statement, Trigger trigger, String queue, @Nullable Any data)
+    public static void setRow(Statements.Binder statement, Trigger trigger, String queue, @Nullable Any data)
             throws SQLException {
         setTrigger(statement, 1, trigger);
         long due = Micros.of(trigger.progress().due());
-        statement.setString(5, queue);
+        statement.setKey(5, queue);
         statement.setLong(6, due);
         statement.setLong(7, due);
         statement.setLong(8, Micros.of(trigger.progress().created()));
@@ -136,8 +135,8 @@ final class JobRows {
     }
 
     /** Sets the parameters that identify a trigger, from the given index on: key, generation, triggered, failures. */
-    static void setTrigger(PreparedStatement statement, int index, Trigger trigger) throws SQLException {
-        statement.setString(index, trigger.key());
+    static void setTrigger(Statements.Binder statement, int index, Trigger trigger) throws SQLException {
+        statement.setKey(index, trigger.key());
         statement.setLong(index + 1, trigger.generation());
         statement.setInt(index + 2, trigger.progress().triggered());
         statement.setInt(index + 3, trigger.progress().failures());

@@ -1,0 +1,47 @@
+package dev.inlay.job.internal.cluster;
+
+import dev.inlay.app.JobMessages;
+import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.job.local.JobSource;
+import dev.inlay.job.local.MovableJob;
+import dev.inlay.protocol.scheduler.v1.NamedJob;
+import java.util.function.Function;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The jobs that an application has left in the database of a cluster. Failed triggers stay there. */
+public record ClusterJobs(Mono<JobStore> store) implements JobSource {
+
+    private static final int PAGE = 256;
+
+    @Override
+    public <T> Flux<T> forEach(Function<MovableJob, Mono<T>> action) {
+        return store.flatMapMany(jobs -> after(jobs, "")
+                .concatMap(
+                        trigger -> jobs.get(trigger.key()).flatMap(job -> action.apply(movable(jobs, trigger, job))),
+                        0));
+    }
+
+    /** The keys of failed triggers are the last. */
+    private static Flux<Trigger> after(JobStore jobs, String key) {
+        return jobs.scan(key, PAGE)
+                .expand(page -> page.size() < PAGE
+                        ? Mono.empty()
+                        : jobs.scan(page.get(PAGE - 1).key(), PAGE))
+                .concatMapIterable(page -> page, 1)
+                .takeWhile(trigger -> !JobKeys.isFailed(trigger.key()));
+    }
+
+    private static MovableJob movable(JobStore jobs, Trigger trigger, NamedJob job) {
+        Progress progress = trigger.progress();
+        return new MovableJob(
+                JobMessages.read(JobKeys.jobKey(job.getName(), job.getMetadata()), job.getJob()),
+                progress.created(),
+                progress.due(),
+                progress.triggered(),
+                Mono.defer(() -> jobs.delete(trigger.key())));
+    }
+}

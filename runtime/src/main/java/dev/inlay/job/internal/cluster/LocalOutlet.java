@@ -1,0 +1,88 @@
+package dev.inlay.job.internal.cluster;
+
+import com.google.protobuf.Any;
+import dev.inlay.app.JobMessages;
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.Outlet;
+import dev.inlay.job.internal.delivery.Subscription;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.JobHandlers;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.time.TimeSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** Delivers the triggers that this instance has claimed to its own handlers. Thread-safe. */
+final class LocalOutlet implements Outlet {
+
+    private static final int MAX_RUNNING = 1000;
+
+    private final JobHandlers handlers;
+    private final long maxBytes;
+    private final TimeSource time;
+    private final TriggerLog log;
+    private final AtomicInteger running = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
+    private volatile TriggerLoop.@Nullable Connection connection;
+
+    /** @param maxBytes no further trigger is loaded while the data of those in progress have this size */
+    LocalOutlet(JobHandlers handlers, long maxBytes, TimeSource time) {
+        this.handlers = handlers;
+        this.maxBytes = maxBytes;
+        this.time = time;
+        this.log = new TriggerLog(time);
+    }
+
+    /** Accepts nothing yet. */
+    TriggerLoop.Connection connect(TriggerLoop triggers) {
+        TriggerLoop.Connection opened = triggers.connect(new Subscription(Set.of(), List.of()), this);
+        connection = opened;
+        return opened;
+    }
+
+    @Override
+    public boolean isReady() {
+        return running.get() < MAX_RUNNING && bytes.get() < maxBytes;
+    }
+
+    @Override
+    public void send(Delivery delivery, Any data) {
+        Trigger trigger = delivery.trigger();
+        JobKey key = JobKeys.jobKey(trigger.job().getName(), trigger.job().getMetadata());
+        running.incrementAndGet();
+        bytes.addAndGet(trigger.dataBytes());
+        handlers.trigger(new DueJob(key, JobMessages.data(data), JobKeys.isFailed(trigger.key())))
+                .subscribeOn(time.detachedScheduler())
+                .map(accepted -> accepted ? Outcome.SUCCEEDED : Outcome.undelivered("the instance is stopping"))
+                .onErrorResume(error -> Mono.just(failed(key, Outcome.of(error))))
+                .subscribe(outcome -> ended(delivery, outcome));
+    }
+
+    private Outcome failed(JobKey key, Outcome outcome) {
+        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+            log.undelivered(key, outcome);
+        }
+        return outcome;
+    }
+
+    private void ended(Delivery delivery, Outcome outcome) {
+        running.decrementAndGet();
+        bytes.addAndGet(-delivery.trigger().dataBytes());
+        TriggerLoop.Connection current = Objects.requireNonNull(connection);
+        current.finish(delivery.id(), outcome);
+        current.ready();
+    }
+
+    @Override
+    public void close() {}
+}

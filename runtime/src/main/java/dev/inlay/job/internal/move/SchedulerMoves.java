@@ -1,0 +1,60 @@
+package dev.inlay.job.internal.move;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.job.local.StoredJobs;
+import dev.inlay.job.remote.internal.SchedulerFile;
+import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.state.ActorStore;
+import dev.inlay.time.TimeSource;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a scheduler first take over the jobs that the application has in another one. */
+public final class SchedulerMoves {
+
+    private SchedulerMoves() {}
+
+    /**
+     * For this process or a service.
+     *
+     * @param file the database of the service, if that is the scheduler of {@code inlay run}
+     * @param former null unless the application leaves a cluster
+     */
+    public static JobScheduler to(
+            JobScheduler scheduler,
+            ServiceAddresses service,
+            @Nullable String file,
+            @Nullable FormerCluster former,
+            AppIdentity app,
+            ActorStore store,
+            TimeSource time) {
+        if (service.mode() == ServiceAddresses.Mode.NONE) {
+            return scheduler;
+        }
+        SchedulerLocation location = service.mode() == ServiceAddresses.Mode.LOCAL
+                ? null
+                : new SchedulerLocation(String.join(",", service.addresses()), file);
+        return to(scheduler, location, former, app, store, time);
+    }
+
+    /** @param location null for this process */
+    public static JobScheduler to(
+            JobScheduler scheduler,
+            @Nullable SchedulerLocation location,
+            @Nullable FormerCluster former,
+            AppIdentity app,
+            ActorStore store,
+            TimeSource time) {
+        JobMover mover = new JobMover(
+                app,
+                store,
+                scheduler,
+                location,
+                new StoredJobs(store, app),
+                path -> new SchedulerFile(Path.of(path), app),
+                former,
+                time);
+        return new MovingJobScheduler(scheduler, mover, time);
+    }
+}

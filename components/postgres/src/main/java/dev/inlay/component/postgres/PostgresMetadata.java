@@ -173,6 +173,8 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
                 .applicationName(settings.getOrDefault(
                         "application_name", settings.getOrDefault("fallback_application_name", "inlay")))
                 .connectTimeout(connectTimeout())
+                // The search reads jars, possibly on an event loop, for codecs of types that no component uses.
+                .autodetectExtensions(false)
                 .preparedStatementCacheQueries(isCaching ? -1 : 0)
                 .codecRegistrar((connection, allocator, registry) ->
                         Mono.fromRunnable(() -> registry.addFirst(new ByteArraysCodec(allocator))))

@@ -52,7 +52,7 @@ import reactor.core.publisher.Flux;
 class PostgresStateStoreTests {
 
     /** What daprd had made before it listed keys. */
-    private static final Map<String, String> EARLIER_TABLES = Map.of("v1", """
+    static final Map<String, String> EARLIER_TABLES = Map.of("v1", """
             create table state (key text not null primary key, value jsonb not null, isbinary boolean not null,
               insertdate timestamptz not null default now(), updatedate timestamptz, expiredate timestamptz);
             insert into dapr_metadata values ('migrations', '2');
@@ -306,6 +306,36 @@ class PostgresStateStoreTests {
                 .isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
                         .containsOnlyKeys("zero\0", "value"));
         assertThat(column("select key || value::text from state")).containsExactly("a2");
+    }
+
+    @Test
+    void reads_that_share_a_statement_each_get_their_own_value_or_failure() {
+        StateStore store = open("v1", Map.of("maxConns", "2"));
+        sql.execute("""
+                insert into state (key, value, isbinary, expiredate) values ('a', '1', false, null), ('NULL', '2', false, null),
+                  ('{"\\,', '3', false, null), ('damaged', '4', true, null), ('old', '5', false, 'epoch'),
+                  ('large', to_jsonb(repeat('x', 5 << 20)), false, null)""");
+        List<String> keys = List.of("a", "a", "a", "a", "NULL", "{\"\\,", "damaged", "old", "none", "large");
+
+        assertThat(readAtOnce(store, keys))
+                .containsExactly("1", "1", "1", "1", "2", "3", "failed", "absent", "absent", "\"xxx");
+        assertThat(readAtOnce(store, List.of("a", "a", "a", "zero\0", "none", "NULL")))
+                .containsExactly("1", "1", "1", "failed", "absent", "2");
+    }
+
+    /** The beginning of each value. Each reader then overwrites its bytes. */
+    private static List<String> readAtOnce(StateStore store, List<String> keys) {
+        return Calls.result(Flux.fromIterable(keys)
+                .flatMapSequential(key -> store.get(new StoreGet(key))
+                        .map(stored -> {
+                            byte[] bytes = stored.value().bytes();
+                            String beginning = new String(bytes, 0, Math.min(4, bytes.length), UTF_8);
+                            bytes[0] = '?';
+                            return beginning;
+                        })
+                        .defaultIfEmpty("absent")
+                        .onErrorReturn("failed"))
+                .collectList());
     }
 
     @Test

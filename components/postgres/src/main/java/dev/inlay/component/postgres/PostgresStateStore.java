@@ -59,6 +59,7 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     private final StateWriter writer;
     private final WriteBatcher batcher;
     private final TableIdentity identity;
+    private final ReadBatcher reads;
     private final Disposable.Swap cleanup = Disposables.swap();
 
     /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
@@ -70,6 +71,7 @@ final class PostgresStateStore implements StateStore, JoinableStore {
         this.user = user;
         this.cleanupInterval = cleanupInterval;
         this.statements = new StateStatements(table);
+        this.reads = new ReadBatcher(database, statements, this::value);
         this.connection = new StateConnection.Pooled(database);
         this.writer = new StateWriter(connection, table.layout(), statements);
         this.batcher = new WriteBatcher(database, writer);
@@ -84,6 +86,7 @@ final class PostgresStateStore implements StateStore, JoinableStore {
         this.user = store.user;
         this.cleanupInterval = store.cleanupInterval;
         this.statements = store.statements;
+        this.reads = store.reads;
         this.connection = connection;
         this.writer = new StateWriter(connection, table.layout(), statements);
         this.batcher = store.batcher;
@@ -170,7 +173,9 @@ final class PostgresStateStore implements StateStore, JoinableStore {
 
     @Override
     public Mono<StoredValue> get(StoreGet request) {
-        return get(request.key());
+        return connection.isInTransaction()
+                ? get(request.key())
+                : reported(StateError.GET, reads.read(request.key(), this::get));
     }
 
     private Mono<StoredValue> get(String key) {

@@ -8,6 +8,7 @@ import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.StateError;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,12 +16,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The prefix of all keys in one store, by its metadata {@code keyPrefix}: {@code appid} (the default),
  * {@code namespace}, {@code name}, {@code none}, or any other text as it is. Prefix and key are separated by
- * {@code ||}, which must not occur in either. These are Dapr's rules, so both find each other's values.
+ * {@code ||}, which must not occur in either. These are Dapr's rules, so both find each other's values, except that Dapr
+ * changes the text to lower case.
  */
 final class KeyPrefix {
 
     static final String SEPARATOR = "||";
 
+    private static final Set<String> STRATEGIES = Set.of("appid", "namespace", "name", "none");
     private static final Logger LOG = LoggerFactory.getLogger(KeyPrefix.class);
 
     private final String store;
@@ -67,6 +70,20 @@ final class KeyPrefix {
                     context.name(),
                     app.appId(),
                     app.appId());
+        }
+    }
+
+    /** Inlay cannot follow Dapr in this: it would no longer find the values that its earlier releases have saved. */
+    static void warnIfDaprHasAnotherCase(ComponentContext context) {
+        String strategy = context.metadata().find("keyPrefix");
+        String lower = strategy == null ? null : strategy.toLowerCase(Locale.ROOT);
+        if (lower != null && !lower.equals(strategy) && !STRATEGIES.contains(lower)) {
+            LOG.warn(
+                    "State store {} has keyPrefix: {}, which Dapr changes to lower case and Inlay does not. If Dapr has saved"
+                            + " the values or shares them, set keyPrefix: {}",
+                    context.name(),
+                    strategy,
+                    lower);
         }
     }
 

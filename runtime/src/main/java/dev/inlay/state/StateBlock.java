@@ -64,6 +64,7 @@ public record StateBlock(String defaultStore) implements BuildingBlock<NoSetting
     public BlockInstance<NoSettings> create(BlockContext context, NoSettings settings) {
         for (ComponentHandle<StateStore> store : context.components().all(StateStore.class)) {
             KeyPrefix.warnIfNamespaceIsMissing(store.context());
+            KeyPrefix.warnIfDaprHasAnotherCase(store.context());
             ValueCipher.announce(store.context());
         }
         Outbox outbox = new Outbox(context);

@@ -26,14 +26,7 @@ class KeyPrefixTests {
     })
     void aMissingNamespaceIsReportedAndEachCureFindsItsKeys(
             String strategy, String namespace, String key, boolean warns) {
-        ComponentContext store = new ComponentContext(
-                "statestore",
-                "state.scripted",
-                "v1",
-                ComponentMetadata.of(List.of(), Map.of("keyPrefix", strategy)),
-                new AppIdentity("shop", namespace),
-                TimeSource.system(),
-                JsonCodec.standard());
+        ComponentContext store = store(strategy, namespace);
         try (LogLines log = new LogLines(KeyPrefix.class)) {
             KeyPrefix.warnIfNamespaceIsMissing(store);
             assertThat(log.at(Level.WARN))
@@ -41,5 +34,29 @@ class KeyPrefixTests {
                     .allMatch(line -> line.contains("'default.shop||', set NAMESPACE=default"));
         }
         assertThat(KeyPrefix.of(store).add("cart")).isEqualTo(key);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Team, Team||cart, true", "team, team||cart, false", "AppId, shop||cart, false"})
+    void capitalLettersStayAndAreReported(String strategy, String key, boolean warns) {
+        ComponentContext store = store(strategy, "");
+        try (LogLines log = new LogLines(KeyPrefix.class)) {
+            KeyPrefix.warnIfDaprHasAnotherCase(store);
+            assertThat(log.at(Level.WARN))
+                    .hasSize(warns ? 1 : 0)
+                    .allMatch(line -> line.contains("set keyPrefix: team"));
+        }
+        assertThat(KeyPrefix.of(store).add("cart")).isEqualTo(key);
+    }
+
+    private static ComponentContext store(String strategy, String namespace) {
+        return new ComponentContext(
+                "statestore",
+                "state.scripted",
+                "v1",
+                ComponentMetadata.of(List.of(), Map.of("keyPrefix", strategy)),
+                new AppIdentity("shop", namespace),
+                TimeSource.system(),
+                JsonCodec.standard());
     }
 }

@@ -41,7 +41,14 @@ public final class Benchmarks {
     private static void run(String name, Settings settings, Path folder, Report report) {
         switch (name) {
             case "invoke" -> new InvokeBenchmark(settings, folder, report).run();
-            case "state" -> new StateBenchmark(settings, folder, report).run();
+            case "state" -> {
+                if (settings.operations().matcher("redis").find()) {
+                    new RedisStateBenchmark(settings, folder, report).run();
+                }
+                if (settings.operations().matcher("postgresql").find()) {
+                    new PostgresStateBenchmark(settings, folder, report).run();
+                }
+            }
             case "sidecar" -> new SidecarBenchmark(settings, folder, report).run();
             case "footprint" -> new FootprintBenchmark(settings, folder, report).run();
             case "startup" -> new StartupBenchmark(settings, folder, report).run();

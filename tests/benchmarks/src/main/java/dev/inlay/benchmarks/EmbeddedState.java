@@ -11,7 +11,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
 
-/** A {@link StateClient} as in an application with the embedded runtime, with a Redis state store. */
+/** A {@link StateClient} as in an application with the embedded runtime. */
 final class EmbeddedState implements AutoCloseable {
 
     private static final String STORE = "statestore";
@@ -21,9 +21,13 @@ final class EmbeddedState implements AutoCloseable {
     private final StateClient client;
 
     EmbeddedState(String appId, int redisPort) {
+        this(appId, "state.redis", "v1", Map.of("redisHost", "127.0.0.1:" + redisPort));
+    }
+
+    EmbeddedState(String appId, String type, String version, Map<String, String> metadata) {
         JsonCodec json = JsonCodec.standard();
         this.components = ComponentRegistry.builder(new AppIdentity(appId, ""), TimeSource.system(), json)
-                .component(STORE, "state.redis", "v1", Map.of("redisHost", "127.0.0.1:" + redisPort), "the benchmark")
+                .component(STORE, type, version, metadata, "the benchmark")
                 .build();
         components.start().block(LIMIT);
         this.client = StateClients.of(components, STORE, ResiliencyPolicies.none(), Telemetry.none(), json);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param roundLength the duration of a measurement ({@code BENCH_SECONDS})
  * @param warmUp the duration of the warm-up of each scenario ({@code BENCH_WARMUP_SECONDS})
  * @param concurrency the number of concurrent callers ({@code BENCH_CONCURRENCY})
- * @param operations a regular expression that selects the operations of the sidecar benchmark
+ * @param operations a regular expression that selects the parts of a benchmark
  *     ({@code BENCH_OPERATIONS})
  * @param daprd the path of daprd ({@code DAPR_BIN}); null if it is not set
  * @param sidecar the path of Inlay's sidecar ({@code SIDECAR_BIN}); by default the one that the build has created

@@ -67,6 +67,11 @@ record SidecarVariant(String name, Path binary, Path folder, int redisPort) {
         return start(builder);
     }
 
+    /** Starts a sidecar without metrics and application, and with the component of this manifest. */
+    Daprd startWithComponent(String appId, String manifest) {
+        return start(builder(appId, 0).resource(manifest));
+    }
+
     private Daprd.Builder builder(String appId, int appPort) {
         Daprd.Builder builder = Daprd.withAppId(appId)
                 .program(binary.toAbsolutePath())

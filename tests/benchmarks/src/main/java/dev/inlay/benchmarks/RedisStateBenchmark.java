@@ -17,7 +17,7 @@ import java.util.Map;
 /**
  * Compares reading and writing a value in Redis: with the Redis driver, with the embedded runtime, and through daprd.
  */
-final class StateBenchmark {
+final class RedisStateBenchmark {
 
     private static final String APP_ID = "embedded";
     private static final String KEY = "order";
@@ -38,7 +38,7 @@ final class StateBenchmark {
     private final Path folder;
     private final Report report;
 
-    StateBenchmark(Settings settings, Path folder, Report report) {
+    RedisStateBenchmark(Settings settings, Path folder, Report report) {
         this.settings = settings;
         this.folder = folder;
         this.report = report;

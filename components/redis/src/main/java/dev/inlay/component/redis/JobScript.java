@@ -30,9 +30,9 @@ final class JobScript {
                 .toList();
     }
 
-    /** Later calls are made for this run. */
-    void startRun(long number) {
-        run = new Run(number, new AtomicLong());
+    /** Later calls are made for this run, of which Redis has counted so many writes. */
+    void continueAs(long number, long writes) {
+        run = new Run(number, new AtomicLong(writes));
     }
 
     Mono<ScriptReply> call(String operation, Object... arguments) {

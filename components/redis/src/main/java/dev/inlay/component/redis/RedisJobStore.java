@@ -31,7 +31,7 @@ import reactor.core.publisher.Mono;
  * The jobs of one application in Redis; {@code jobs.lua} describes the keys. A script holds up all clients of the server, so an operation
  * on any number of jobs is split into pages, and is atomic only for each page.
  *
- * <p>Redis counts the writes of each run. A restart or failover that has kept them all goes unnoticed, so no trigger is repeated for it.
+ * <p>Redis counts the writes of each run. That shows a loss without {@code INFO}, which some services deny.
  */
 final class RedisJobStore implements JobStore {
 
@@ -57,7 +57,7 @@ final class RedisJobStore implements JobStore {
                 .map(reply -> new Replica(id, reply.number(), address, 0))
                 .delayUntil(joined -> releaseAbandoned())
                 .doOnNext(joined -> {
-                    script.startRun(joined.run());
+                    script.continueAs(joined.run(), 0);
                     self = joined;
                     hasLostWrites = false;
                 });
@@ -69,6 +69,7 @@ final class RedisJobStore implements JobStore {
             Replica own = self;
             return script.call("renew", own.id()).flatMap(reply -> {
                 boolean isBehind = reply.flag();
+                long writes = reply.number();
                 boolean hasAbandoned = reply.flag();
                 List<Replica> all = new ArrayList<>();
                 while (reply.hasNext()) {
@@ -76,9 +77,14 @@ final class RedisJobStore implements JobStore {
                 }
                 all.sort(Comparator.comparing(Replica::id));
                 // Runs grow, so an earlier one is back only if the latest registration was lost.
-                hasLostWrites =
-                        isBehind || all.stream().anyMatch(each -> each.id().equals(own.id()) && each.run() < own.run());
-                return hasAbandoned ? releaseAbandoned().thenReturn(all) : Mono.just(all);
+                boolean isLost = isBehind || all.stream().anyMatch(each -> each.id().equals(own.id()) && each.run() < own.run());
+                return (hasAbandoned ? releaseAbandoned().thenReturn(all) : Mono.just(all)).doOnNext(renewed -> {
+hasLostWrites = isLost;
+if (isLost) {
+// Each loss is reported once.
+script.continueAs(own.run(), writes);
+}
+});
             });
         });
     }

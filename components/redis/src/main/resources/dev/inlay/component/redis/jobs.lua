@@ -8,7 +8,7 @@
 --       runs      a hash: 'last', the latest run, and for each registered one the number of its writes
 -- All scores are 0, so the sets are ordered by bytes; no text in UTF-8 has the byte 255.
 -- ARGV: the name of an operation, the caller's run, the highest number of writes that it has seen, the arguments of the operation.
--- Returns a list of strings: the number of writes or 0, and the result.
+-- Returns a list of strings: the number of writes or -1, and the result.
 local jobs, data, names, queues, sizes, replicas, runs = unpack(KEYS)
 local run, seen = ARGV[2], tonumber(ARGV[3])
 
@@ -19,7 +19,7 @@ local PAGE, PAGE_BYTES = 250, 1024 * 1024
 -- Before Redis 5, a script must ask for this to write after reading the clock.
 if redis.replicate_commands then redis.replicate_commands() end
 
-local reply = {'0'}
+local reply = {'-1'}
 
 local function add(...)
   for _, value in ipairs({...}) do
@@ -29,7 +29,7 @@ local function add(...)
 end
 
 -- Counts a step that the caller acts on. A failover or restart loses the latest writes, so if it has lost the step, then also the count.
--- The count stays negative from then on.
+-- It stays at -1 then, until a renewal has told the caller.
 local function countWrite()
   local count = tonumber(redis.call('HGET', runs, run))
   if count then
@@ -168,8 +168,9 @@ end
 
 function operations.renew(id)
   local stored = redis.call('HMGET', runs, 'last', run)
-  local isLost = (tonumber(stored[1]) or 0) < tonumber(run) or (tonumber(stored[2]) or seen) < seen
-  add(isLost and 1 or 0, #abandoned())
+  local writes = tonumber(stored[2]) or seen
+  local isLost = (tonumber(stored[1]) or 0) < tonumber(run) or writes < seen
+  add(isLost and 1 or 0, writes, #abandoned())
   local all = redis.call('HGETALL', replicas)
   for i = 1, #all, 2 do
     local itsRun, renewals, address = all[i + 1]:match('^(%d+) (%d+) (.*)$')

@@ -21,7 +21,7 @@ import redis.embedded.core.RedisSentinelBuilder;
 class RedisSentinelTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final String MASTER = "mymaster";
+    static final String MASTER = "mymaster";
 
     @Test
     void the_store_follows_a_failover() throws IOException {
@@ -73,7 +73,7 @@ class RedisSentinelTests {
         }
     }
 
-    private static RedisSentinel startSentinel(int port, int masterPort) throws IOException {
+    static RedisSentinel startSentinel(int port, int masterPort) throws IOException {
         RedisSentinel sentinel = new RedisSentinelBuilder()
                 .executableProvider(EmbeddedRedis.executable())
                 .bind("127.0.0.1")

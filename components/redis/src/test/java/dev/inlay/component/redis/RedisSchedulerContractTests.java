@@ -1,0 +1,59 @@
+package dev.inlay.component.redis;
+
+import static dev.inlay.testkit.component.Calls.result;
+
+import dev.inlay.app.JobMessages;
+import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.job.internal.cluster.ClusterJobScheduler;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.testkit.internal.job.SchedulerContract;
+import dev.inlay.testkit.internal.job.TestJobs;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import reactor.core.publisher.Mono;
+
+/** The scheduler of a cluster on a real redis-server. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init")
+class RedisSchedulerContractTests extends SchedulerContract {
+
+    private static TestRedis redis;
+    private static TestClusterStores stores;
+    private static ClusterStore cluster;
+
+    private final JobStore jobs = cluster.jobs("default", UUID.randomUUID().toString());
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        redis = TestRedis.startWithStores();
+        stores = new TestClusterStores();
+        cluster = stores.open(redis.address());
+    }
+
+    @AfterAll
+    static void stopServer() throws IOException {
+        stores.close();
+        redis.close();
+    }
+
+    @Override
+    protected JobScheduler start() {
+        return new ClusterJobScheduler(Mono.just(jobs), SHOP, ClusterSettings.DEFAULT_LEASE, LIMIT, time);
+    }
+
+    @Override
+    protected void stop() {}
+
+    @Override
+    protected void store(Job job, Instant due) {
+        var definition = JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder()).clearData().build();
+        result(jobs.create(TestJobs.trigger(job.key().name(), TestJobs.ofApp(SHOP.appId()), definition, due), false, null, true));
+    }
+}

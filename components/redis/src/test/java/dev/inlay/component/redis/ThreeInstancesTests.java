@@ -1,0 +1,160 @@
+package dev.inlay.component.redis;
+
+import static dev.inlay.component.redis.TestRuntimes.LIMIT;
+import static dev.inlay.component.redis.TestRuntimes.manifest;
+import static dev.inlay.component.redis.TestRuntimes.ok;
+import static dev.inlay.component.redis.TestRuntimes.options;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.RawActorClient;
+import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.job.RawJobClient;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.testkit.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** Three instances of an application have nothing in common but a Redis server. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init")
+class ThreeInstancesTests {
+
+    private static final ActorKey CART = new ActorKey("Cart", "42");
+
+    private record Call(String instance, String path) {}
+
+    private final TestRuntimes runtimes = new TestRuntimes();
+    private final List<Call> calls = new CopyOnWriteArrayList<>();
+    private final Sinks.Empty<Void> release = Sinks.empty();
+    private final Sinks.Empty<Void> releaseLost = Sinks.empty();
+
+    @TempDir
+    Path folder;
+
+    private TestRedis redis;
+    private List<InlayRuntime> instances;
+
+    @BeforeEach
+    void start() throws IOException {
+        redis = TestRedis.startWithStores("dir " + folder);
+        instances = Stream.of("0", "1", "2").map(this::start).toList();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        release.tryEmitEmpty();
+        runtimes.close();
+        redis.close();
+    }
+
+    /** The jobs {@code long} and {@code lost} run until they are released. */
+    private InlayRuntime start(String name) {
+        Map<String, String> metadata = Map.of("redisHost", redis.address());
+        InlayRuntimes.Builder member = InlayRuntimes.builder(options("shop"))
+                .factories(List.of(new RedisClusterStoreFactory()))
+                .defaultActorStore("statestore")
+                .component(manifest("statestore", "state.redis", metadata))
+                .cluster(new ClusterSettings(manifest("cluster", "cluster.redis", metadata), ClusterSettings.DEFAULT_LEASE, null));
+        return runtimes.start(member, CART.type(), request -> {
+            calls.add(new Call(name, request.method()));
+            Mono<Void> work = request.method().endsWith("job/lost") ? releaseLost.asMono() : Mono.empty();
+return (request.method().endsWith("job/long") ? release.asMono() : work).thenReturn(ok(name));
+        });
+    }
+
+    private List<String> receivers(String path) {
+        return calls.stream().filter(call -> call.path().endsWith(path)).map(Call::instance).toList();
+    }
+
+    private static String hostOfCart(InlayRuntime caller) {
+        return Objects.requireNonNull(caller.client(RawActorClient.class)
+                .invoke(CART, new InvokeRequest("shop", "PUT", "add"))
+                .flatMap(response -> response.body().toBytes(16))
+                .map(bytes -> new String(bytes, UTF_8))
+                .block(LIMIT));
+    }
+
+    private static Job job(JobTarget target, String name, int repeats) {
+        return new Job(new JobKey(target, name), "@every 100ms", null, null, repeats, JobData.NONE, null);
+    }
+
+    private void schedule(int instance, String name, int repeats) {
+        instances.get(instance).client(RawJobClient.class).schedule(job(JobTarget.APPLICATION, name, repeats), false).block(LIMIT);
+    }
+
+    private boolean hasNoJobs() {
+        return redis.commands().exists("{inlay.cluster/default/shop}:jobs") == 0;
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(condition);
+    }
+
+    @Test
+    void anActorHasOneHostAndEachTriggerRunsOnce() {
+        String host = hostOfCart(instances.get(0));
+        assertThat(instances).extracting(ThreeInstancesTests::hostOfCart).containsOnly(host);
+        InlayRuntime other = instances.get((Integer.parseInt(host) + 1) % 3);
+
+        other.client(RawActorClient.class).createReminder(job(JobTarget.actor(CART.type(), CART.id()), "expire", 3), false).block(LIMIT);
+        for (int instance = 0; instance < 3; instance++) {
+            schedule(instance, "report-" + instance, 10);
+        }
+        until(this::hasNoJobs);
+
+        assertThat(receivers("remind/expire")).containsExactly(host, host, host);
+        assertThat(List.of(0, 1, 2)).allSatisfy(instance -> assertThat(receivers("job/report-" + instance)).hasSize(10));
+
+        runtimes.stop(instances.get(Integer.parseInt(host)));
+        assertThat(hostOfCart(other)).isNotEqualTo(host);
+    }
+
+    @Test
+    void aRestartRepeatsOnlyTheTriggersWhoseResultsItHasLost() throws IOException {
+        schedule(0, "long", 1);
+        until(() -> !receivers("job/long").isEmpty());
+        instances.get(1).client(RawJobClient.class)
+                .schedule(new Job(new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null), false)
+                .block(LIMIT);
+        until(() -> !receivers("job/lost").isEmpty());
+        redis.commands().save();
+        releaseLost.tryEmitEmpty();
+        until(() -> redis.commands().hlen("{inlay.cluster/default/shop}:jobs") == 1);
+        // Its reply comes after that for the result, so the instance knows that the result was stored.
+        instances.get(1).client(RawJobClient.class).list().blockLast(LIMIT);
+
+        int port = redis.port();
+        redis.close();
+        FreePorts.awaitFree(port);
+        redis = TestRedis.startWithStores(port, "dir " + folder);
+
+        until(() -> receivers("job/lost").size() == 2);
+        release.tryEmitEmpty();
+        until(this::hasNoJobs);
+        assertThat(receivers("job/long")).hasSize(1);
+        assertThat(instances.stream().map(ThreeInstancesTests::hostOfCart).distinct()).hasSize(1);
+    }
+}

@@ -77,14 +77,15 @@ final class RedisJobStore implements JobStore {
                 }
                 all.sort(Comparator.comparing(Replica::id));
                 // Runs grow, so an earlier one is back only if the latest registration was lost.
-                boolean isLost = isBehind || all.stream().anyMatch(each -> each.id().equals(own.id()) && each.run() < own.run());
+                boolean isLost =
+                        isBehind || all.stream().anyMatch(each -> each.id().equals(own.id()) && each.run() < own.run());
                 return (hasAbandoned ? releaseAbandoned().thenReturn(all) : Mono.just(all)).doOnNext(renewed -> {
-hasLostWrites = isLost;
-if (isLost) {
-// Each loss is reported once.
-script.continueAs(own.run(), writes);
-}
-});
+                    hasLostWrites = isLost;
+                    if (isLost) {
+                        // Each loss is reported once.
+                        script.continueAs(own.run(), writes);
+                    }
+                });
             });
         });
     }

@@ -10,7 +10,6 @@ import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.scheduler.v1.NamedJob;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,7 +46,7 @@ record StoredJob(
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new StoreException(new IOException(part + " of a job cannot be read", e), false);
+            throw new StoreException(new InvalidProtocolBufferException(part + " of a job cannot be read", e), false);
         }
     }
 

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 import redis.embedded.RedisSentinel;
-import redis.embedded.core.RedisSentinelBuilder;
 
 /** {@code cluster.redis} while Redis restarts, fails over or loses replies. */
 @Tag("slow")
@@ -80,9 +79,13 @@ class ClusterStoreFailureTests {
             crashed.kill();
             try (TestRedis restarted = TestRedis.startWithStores(crashed.port(), settings)) {
                 assertThat(findsLoss(jobs)).isFalse();
-                assertThat(whenConnected(store.renew("a", HOUR, Acknowledgement.NONE)).version()).isEqualTo(version);
+                assertThat(whenConnected(store.renew("a", HOUR, Acknowledgement.NONE))
+                                .version())
+                        .isEqualTo(version);
                 JobStore other = stores.open(restarted.address()).jobs("default", "shop");
-                assertThat(result(other.join("b", "host:2").then(other.claimDue(NOW, 1))).triggers()).isEmpty();
+                assertThat(result(other.join("b", "host:2").then(other.claimDue(NOW, 1)))
+                                .triggers())
+                        .isEmpty();
                 await(jobs.finish(running, null));
                 assertThat(await(other.get(running.key()))).isNull();
             }
@@ -110,12 +113,17 @@ class ClusterStoreFailureTests {
                 assertThat(findsLoss(idle)).isFalse();
                 // What happens before the next renewal must not hide the loss.
                 List.of("x", "y", "z").forEach(name -> await(finishing.finish(create(finishing, name, true), null)));
-                result(stores.open(restarted.address()).jobs("default", "rejoining").join("b", "host:2"));
+                result(stores.open(restarted.address())
+                        .jobs("default", "rejoining")
+                        .join("b", "host:2"));
 
-                assertThat(List.of(finishing, dropping, rejoining, joining)).allMatch(ClusterStoreFailureTests::findsLoss);
+                assertThat(List.of(finishing, dropping, rejoining, joining))
+                        .allMatch(ClusterStoreFailureTests::findsLoss);
 
                 assertThat(result(finishing.claimed())).containsExactly(finished);
-                assertThat(List.of(finishing, dropping)).as("each loss is reported once").noneMatch(ClusterStoreFailureTests::findsLoss);
+                assertThat(List.of(finishing, dropping))
+                        .as("each loss is reported once")
+                        .noneMatch(ClusterStoreFailureTests::findsLoss);
                 await(finishing.finish(finished, null));
                 assertThat(findsLoss(finishing)).isFalse();
             }
@@ -131,18 +139,27 @@ class ClusterStoreFailureTests {
             Trigger due = create(jobs, "order", false);
 
             proxy.silencePresent();
-            CompletableFuture<Throwable> lost = jobs.claimDue(NOW, 1).then(Mono.<Throwable>empty()).onErrorResume(Mono::just).toFuture();
-            result(observer.claimDue(Instant.EPOCH, 1).filter(rest -> rest.nextDue() == null).repeatWhenEmpty(again -> again));
+            CompletableFuture<Throwable> lost = jobs.claimDue(NOW, 1)
+                    .then(Mono.<Throwable>empty())
+                    .onErrorResume(Mono::just)
+                    .toFuture();
+            result(observer.claimDue(Instant.EPOCH, 1)
+                    .filter(rest -> rest.nextDue() == null)
+                    .repeatWhenEmpty(again -> again));
             proxy.cut();
 
-            assertThat(lost).succeedsWithin(Calls.TIMEOUT).isInstanceOfSatisfying(StoreException.class, failure -> assertThat(failure.mayBeDone()).isTrue());
+            assertThat(lost)
+                    .succeedsWithin(Calls.TIMEOUT)
+                    .isInstanceOfSatisfying(StoreException.class, failure -> assertThat(failure.mayBeDone())
+                            .isTrue());
             assertThat(whenConnected(jobs.claimed())).containsExactly(due);
             assertThat(findsLoss(jobs)).isFalse();
 
             redis.commands().configSet("maxmemory", "1");
             assertThat(failureOf(jobs.create(TestJobs.trigger("more", TestJobs.ofApp("shop"), NOW), true, null, true)))
                     .hasMessageContaining("OOM")
-                    .isInstanceOfSatisfying(StoreException.class, failure -> assertThat(failure.mayBeDone()).isFalse());
+                    .isInstanceOfSatisfying(StoreException.class, failure -> assertThat(failure.mayBeDone())
+                            .isFalse());
             await(jobs.finish(due, null));
             assertThat(result(jobs.scan("", 10))).isEmpty();
         }
@@ -155,12 +172,20 @@ class ClusterStoreFailureTests {
                 TestRedis replica = primary.startReplica()) {
             RedisSentinel sentinel = RedisSentinelTests.startSentinel(port, primary.port());
             try {
-                ClusterStore store = stores.open(Map.of("redisHost", "127.0.0.1:" + port, "failover", "true", "sentinelMasterName", RedisSentinelTests.MASTER));
+                ClusterStore store = stores.open(Map.of(
+                        "redisHost",
+                        "127.0.0.1:" + port,
+                        "failover",
+                        "true",
+                        "sentinelMasterName",
+                        RedisSentinelTests.MASTER));
                 JobStore jobs = join(store, "shop");
                 Trigger running = create(jobs, "order", true);
                 await(store.put("a", "", HOUR));
                 primary.awaitReplication(replica);
-                Awaitility.await("the Sentinel to know the replica").atMost(Calls.TIMEOUT).until(() -> replica.commands().clientList().contains("name=sentinel-"));
+                Awaitility.await("the Sentinel to know the replica")
+                        .atMost(Calls.TIMEOUT)
+                        .until(() -> replica.commands().clientList().contains("name=sentinel-"));
                 // The replica cannot connect again.
                 replica.commands().configSet("masterauth", "wrong");
                 replica.commands().configSet("masteruser", "nobody");
@@ -171,7 +196,9 @@ class ClusterStoreFailureTests {
                 primary.kill();
 
                 assertThat(findsLoss(jobs)).isTrue();
-                assertThat(result(jobs.join("a", "host:1").then(jobs.claimDue(NOW, 1))).triggers()).containsExactly(running);
+                assertThat(result(jobs.join("a", "host:1").then(jobs.claimDue(NOW, 1)))
+                                .triggers())
+                        .containsExactly(running);
                 assertThat(whenConnected(store.put("b", "", HOUR))).isFalse();
                 assertThat(result(store.list()).version()).isGreaterThan(lost);
             } finally {
@@ -183,8 +210,10 @@ class ClusterStoreFailureTests {
     @Test
     void applicationsAreSpreadOverARedisCluster(@TempDir Path folder) throws IOException {
         try (TestCluster cluster = TestCluster.start(folder)) {
-            ClusterStore store = stores.open(Map.of("redisHost", cluster.left().address(), "redisType", "cluster", "keyPrefix", "shop:"));
-            assertThat(result(store.put("a", "", HOUR).then(store.list())).rows()).hasSize(1);
+            ClusterStore store = stores.open(
+                    Map.of("redisHost", cluster.left().address(), "redisType", "cluster", "keyPrefix", "shop:"));
+            assertThat(result(store.put("a", "", HOUR).then(store.list())).rows())
+                    .hasSize(1);
             for (String appId : List.of("a", "b", "c", "d", "{}", "你好")) {
                 JobStore jobs = join(store, appId);
                 Trigger trigger = create(jobs, "{tag}", false);
@@ -192,7 +221,8 @@ class ClusterStoreFailureTests {
                 await(jobs.fail(trigger, null, NOW, "no"));
                 assertThat(result(jobs.renew())).extracting(Replica::id).containsExactly("a");
             }
-            assertThat(List.of(cluster.left(), cluster.right())).noneMatch(node -> node.commands().keys("shop:*:jobs").isEmpty());
+            assertThat(List.of(cluster.left(), cluster.right()))
+                    .noneMatch(node -> node.commands().keys("shop:*:jobs").isEmpty());
         }
     }
 }

@@ -53,7 +53,10 @@ class RedisSchedulerContractTests extends SchedulerContract {
 
     @Override
     protected void store(Job job, Instant due) {
-        var definition = JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder()).clearData().build();
-        result(jobs.create(TestJobs.trigger(job.key().name(), TestJobs.ofApp(SHOP.appId()), definition, due), false, null, true));
+        var definition = JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder())
+                .clearData()
+                .build();
+        result(jobs.create(
+                TestJobs.trigger(job.key().name(), TestJobs.ofApp(SHOP.appId()), definition, due), false, null, true));
     }
 }

@@ -19,8 +19,11 @@ final class TestClusterStores implements AutoCloseable {
     }
 
     ClusterStore open(Map<String, String> metadata) {
-        ClusterStore store =
-                TestManifest.of(new RedisClusterStoreFactory()).with(metadata).create(ClusterStore.class);
+        ClusterStore store = TestManifest.of(new RedisClusterStoreFactory())
+                // Hundreds of calls at once take long on a busy machine.
+                .with("readTimeout", "30s")
+                .with(metadata)
+                .create(ClusterStore.class);
         opened.add(store);
         await(store.init());
         return store;

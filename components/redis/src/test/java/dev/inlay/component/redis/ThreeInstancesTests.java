@@ -77,16 +77,20 @@ class ThreeInstancesTests {
                 .factories(List.of(new RedisClusterStoreFactory()))
                 .defaultActorStore("statestore")
                 .component(manifest("statestore", "state.redis", metadata))
-                .cluster(new ClusterSettings(manifest("cluster", "cluster.redis", metadata), ClusterSettings.DEFAULT_LEASE, null));
+                .cluster(new ClusterSettings(
+                        manifest("cluster", "cluster.redis", metadata), ClusterSettings.DEFAULT_LEASE, null));
         return runtimes.start(member, CART.type(), request -> {
             calls.add(new Call(name, request.method()));
             Mono<Void> work = request.method().endsWith("job/lost") ? releaseLost.asMono() : Mono.empty();
-return (request.method().endsWith("job/long") ? release.asMono() : work).thenReturn(ok(name));
+            return (request.method().endsWith("job/long") ? release.asMono() : work).thenReturn(ok(name));
         });
     }
 
     private List<String> receivers(String path) {
-        return calls.stream().filter(call -> call.path().endsWith(path)).map(Call::instance).toList();
+        return calls.stream()
+                .filter(call -> call.path().endsWith(path))
+                .map(Call::instance)
+                .toList();
     }
 
     private static String hostOfCart(InlayRuntime caller) {
@@ -102,7 +106,11 @@ return (request.method().endsWith("job/long") ? release.asMono() : work).thenRet
     }
 
     private void schedule(int instance, String name, int repeats) {
-        instances.get(instance).client(RawJobClient.class).schedule(job(JobTarget.APPLICATION, name, repeats), false).block(LIMIT);
+        instances
+                .get(instance)
+                .client(RawJobClient.class)
+                .schedule(job(JobTarget.APPLICATION, name, repeats), false)
+                .block(LIMIT);
     }
 
     private boolean hasNoJobs() {
@@ -119,14 +127,17 @@ return (request.method().endsWith("job/long") ? release.asMono() : work).thenRet
         assertThat(instances).extracting(ThreeInstancesTests::hostOfCart).containsOnly(host);
         InlayRuntime other = instances.get((Integer.parseInt(host) + 1) % 3);
 
-        other.client(RawActorClient.class).createReminder(job(JobTarget.actor(CART.type(), CART.id()), "expire", 3), false).block(LIMIT);
+        other.client(RawActorClient.class)
+                .createReminder(job(JobTarget.actor(CART.type(), CART.id()), "expire", 3), false)
+                .block(LIMIT);
         for (int instance = 0; instance < 3; instance++) {
             schedule(instance, "report-" + instance, 10);
         }
         until(this::hasNoJobs);
 
         assertThat(receivers("remind/expire")).containsExactly(host, host, host);
-        assertThat(List.of(0, 1, 2)).allSatisfy(instance -> assertThat(receivers("job/report-" + instance)).hasSize(10));
+        assertThat(List.of(0, 1, 2)).allSatisfy(instance -> assertThat(receivers("job/report-" + instance))
+                .hasSize(10));
 
         runtimes.stop(instances.get(Integer.parseInt(host)));
         assertThat(hostOfCart(other)).isNotEqualTo(host);
@@ -136,8 +147,12 @@ return (request.method().endsWith("job/long") ? release.asMono() : work).thenRet
     void aRestartRepeatsOnlyTheTriggersWhoseResultsItHasLost() throws IOException {
         schedule(0, "long", 1);
         until(() -> !receivers("job/long").isEmpty());
-        instances.get(1).client(RawJobClient.class)
-                .schedule(new Job(new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null), false)
+        instances
+                .get(1)
+                .client(RawJobClient.class)
+                .schedule(
+                        new Job(new JobKey(JobTarget.APPLICATION, "lost"), null, "0s", null, null, JobData.NONE, null),
+                        false)
                 .block(LIMIT);
         until(() -> !receivers("job/lost").isEmpty());
         redis.commands().save();
@@ -155,6 +170,7 @@ return (request.method().endsWith("job/long") ? release.asMono() : work).thenRet
         release.tryEmitEmpty();
         until(this::hasNoJobs);
         assertThat(receivers("job/long")).hasSize(1);
-        assertThat(instances.stream().map(ThreeInstancesTests::hostOfCart).distinct()).hasSize(1);
+        assertThat(instances.stream().map(ThreeInstancesTests::hostOfCart).distinct())
+                .hasSize(1);
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.cluster;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.app.JobMessages;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
@@ -99,7 +100,10 @@ public final class ClusterJobScheduler implements JobScheduler {
                         tick -> store.filterWhen(jobs -> jobs.scan("", 1).map(found -> !found.isEmpty()))
                                 .doOnError(error -> LOG.debug("Jobs cannot be read: {}", ErrorMessages.of(error)))
                                 // Also for a job that cannot be read: the replica reports it, and triggers the others.
-                                .onErrorResume(error -> error.getCause() instanceof SQLDataException, error -> store)
+                                .onErrorResume(
+                                        error -> error.getCause() instanceof SQLDataException
+                                                || error.getCause() instanceof InvalidProtocolBufferException,
+                                        error -> store)
                                 .onErrorComplete(),
                         0)
                 .next()

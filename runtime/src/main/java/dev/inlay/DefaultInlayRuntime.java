@@ -12,6 +12,7 @@ import dev.inlay.cluster.internal.Cluster;
 import dev.inlay.cluster.internal.ClusterSettings;
 import dev.inlay.cluster.internal.ClusterStatus;
 import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.cluster.internal.SoleScheduler;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
@@ -36,12 +37,14 @@ import dev.inlay.peer.PeerServer;
 import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.RemoteActors;
 import dev.inlay.peer.RemoteApps;
+import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.Placements;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.resiliency.ReplaceablePolicies;
 import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.state.ActorStore;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
@@ -132,7 +135,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 resolver, builder.time, count -> ThreadLocalRandom.current().nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
-        this.scheduler = RuntimeScheduler.create(builder, registry, new ServiceConnector(loops, credentials));
+        this.scheduler =
+                probing(builder, RuntimeScheduler.create(builder, registry, new ServiceConnector(loops, credentials)));
         this.blocks = BlockInstances.create(
                 plan.blocks(),
                 new BlockContext(
@@ -161,6 +165,16 @@ final class DefaultInlayRuntime implements InlayRuntime {
         ComponentHandle<ClusterStore> store = Objects.requireNonNull(
                 registry.find(ClusterStore.class, settings.store().name()));
         return new Cluster(settings, options.app(), plan.access().trustDomain(), store, time);
+    }
+
+    /** A test that controls the time has no second instance, and must not find the probe's timers and writes. */
+    private JobScheduler probing(InlayRuntimes.Builder builder, JobScheduler chosen) {
+        boolean isSole = cluster == null
+                && builder.placement.mode() == ServiceAddresses.Mode.LOCAL
+                && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL;
+        return isSole && builder.probesForSecondInstance && time.equals(TimeSource.system())
+                ? new SoleScheduler(chosen, options.app(), new ActorStore(registry, builder.defaultActorStore), time)
+                : chosen;
     }
 
     private @Nullable Placement placement(InlayRuntimes.Builder builder) {
@@ -385,6 +399,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
     @Override
     public @Nullable ClusterStatus clusterStatus() {
         return cluster == null ? null : cluster.status();
+    }
+
+    @Override
+    public @Nullable String secondInstanceWarning() {
+        return scheduler instanceof SoleScheduler sole ? sole.secondInstanceWarning() : null;
     }
 
     @Override

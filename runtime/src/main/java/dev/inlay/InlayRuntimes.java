@@ -93,6 +93,7 @@ public final class InlayRuntimes {
 
         private boolean leavesCluster;
 
+        boolean probesForSecondInstance = true;
         Duration placementTimeout = Duration.ofSeconds(30);
 
         @Nullable String defaultActorStore;
@@ -294,6 +295,13 @@ public final class InlayRuntimes {
 
         boolean isClusterMember() {
             return cluster != null && !leavesCluster && scheduler.mode() != ServiceAddresses.Mode.REMOTE;
+        }
+
+        /** Does not look for {@linkplain InlayRuntime#secondInstanceWarning a second instance}, as in the tests of an application. */
+        @InternalApi
+        public Builder withoutSecondInstanceProbe() {
+            probesForSecondInstance = false;
+            return this;
         }
 
         /** How long a step of a change of placement may take; 30 seconds by default. */

@@ -69,7 +69,8 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                                     context.components(), context.actors().defaultStore()),
                             context.components(),
                             context.policies(),
-                            context.telemetry()));
+                            context.telemetry()),
+                    placement.isShared());
             this.hosting = new ActorHosting(context, placement, states::isConfigured, this::remind);
             this.active = new ActiveActors(hosting::find, context.telemetry().actorListener(), context.time());
             this.fences = new FenceUpkeep(active, states, context.time());

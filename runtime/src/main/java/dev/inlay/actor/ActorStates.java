@@ -57,6 +57,7 @@ final class ActorStates {
 
     private final AppIdentity app;
     private final ActorStateAccess store;
+    private final String cure;
 
     /** The keys of one actor. */
     private record Keys(String prefix, Map<String, String> metadata) {
@@ -87,7 +88,12 @@ final class ActorStates {
         }
     }
 
-    ActorStates(AppIdentity app, ActorStateAccess store) {
+    /** @param isPlaced whether instances agree on the locations of actors */
+    ActorStates(AppIdentity app, ActorStateAccess store, boolean isPlaced) {
+        this.cure = isPlaced
+                ? ""
+                : " (cure: several instances need inlay.cluster.store, or sidecars a placement service in"
+                        + " --placement-host-address)";
         this.app = app;
         this.store = store;
     }
@@ -247,7 +253,7 @@ final class ActorStates {
                             if (!fence.isKept(actual)) {
                                 return Mono.error(new InlayException(
                                         ActorError.ACTIVATION_LOST,
-                                        ActorError.ACTIVATION_LOST.text(active.key()),
+                                        ActorError.ACTIVATION_LOST.text(active.key()) + cure,
                                         rejected));
                             }
                             return isExecuted ? Mono.empty() : transact(active, keys, operations);

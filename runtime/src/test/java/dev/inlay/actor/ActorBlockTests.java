@@ -96,6 +96,7 @@ class ActorBlockTests {
         };
         InlayRuntime runtime = InlayRuntimes.builder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(resources)))
+                .withoutSecondInstanceProbe()
                 .factories(List.of(store))
                 .telemetry(telemetry)
                 .component(ComponentManifest.of(
@@ -260,7 +261,10 @@ class ActorBlockTests {
         increment(second);
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("2");
 
-        assertFails(ActorError.ACTIVATION_LOST, () -> write(first, "100"));
+        assertThatExceptionOfType(InlayException.class)
+                .isThrownBy(() -> write(first, "100"))
+                .withMessageContaining("inlay.cluster.store")
+                .satisfies(error -> assertThat(error.code()).isEqualTo(ActorError.ACTIVATION_LOST));
         assertThat(store.text("shop||Cart||42||total")).isEqualTo("2");
         await().atMost(LIMIT).until(() -> requests.contains("DELETE actors/Cart/42"));
 

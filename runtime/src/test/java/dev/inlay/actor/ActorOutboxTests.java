@@ -130,6 +130,7 @@ class ActorOutboxTests {
             ResourceSource source = ResourceSource.of("the test");
             runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
                     .time(time)
+                    .withoutSecondInstanceProbe()
                     .factories(List.of(store, this))
                     .component(ComponentManifest.of(
                             "store", "state.shared", "v1", Map.of("actorStateStore", "true"), source))

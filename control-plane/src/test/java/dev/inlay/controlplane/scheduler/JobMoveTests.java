@@ -124,6 +124,7 @@ class JobMoveTests {
 
     private InlayRuntime start(String appId, String address, @Nullable String database) {
         InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of(appId).withHostAddress("127.0.0.1"))
+                .withoutSecondInstanceProbe()
                 .factories(List.of(store))
                 .component(ComponentManifest.of(
                         "statestore",

@@ -344,6 +344,7 @@ class ClusterJournalTests {
         Map<String, String> metadata =
                 Map.of("redisHost", cluster.left().address(), "redisType", "cluster", "actorStateStore", "true");
         InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+                .withoutSecondInstanceProbe()
                 .factories(List.of(new RedisStateStoreFactory()))
                 .component(ComponentManifest.of(
                         "statestore", "state.redis", "v1", metadata, ResourceSource.of("the test")))

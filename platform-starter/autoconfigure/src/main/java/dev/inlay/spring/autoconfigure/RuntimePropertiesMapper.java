@@ -91,6 +91,7 @@ final class RuntimePropertiesMapper {
                     .schedulerFile(environment.getProperty("INLAY_RUN_SCHEDULER_FILE"));
         }
         if (properties.isolated()) {
+            builder.withoutSecondInstanceProbe();
             builder.defaultComponent(inMemory(
                     properties.state().defaultStore(),
                     "state.in-memory",

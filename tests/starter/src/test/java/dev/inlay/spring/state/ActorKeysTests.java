@@ -273,6 +273,7 @@ class ActorKeysTests {
                         secrets, folder.resolve("state.db"), String.join(", ", metadata)));
         InlayRuntime runtime = InlayRuntimes.builder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withResourcesPaths(List.of(manifests)))
+                .withoutSecondInstanceProbe()
                 .factories(List.of(new SqliteStateStoreFactory(), new FileSecretStoreFactory()))
                 .time(time)
                 .build();

@@ -76,7 +76,7 @@ final class PostgresLockStore implements LockStore {
     }
 
     /** Add steps at the end, and never change one that was released. */
-    private List<List<String>> steps() {
+    private static List<List<String>> steps(String table) {
         return List.of(List.of("""
                 create table %s (
                   key text collate "C" primary key,
@@ -86,13 +86,16 @@ final class PostgresLockStore implements LockStore {
                 )""".formatted(table)));
     }
 
+    static SqlFormat format(String table) {
+        return new SqlFormat("the table " + table, VersionMark.rows(table + "_version", "step"), steps(table));
+    }
+
     @Override
     public Mono<Void> init() {
         String version = table + "_version";
-        SqlFormat format = new SqlFormat("the table " + table, VersionMark.rows(version, "step"), steps());
         String grant = "grant select, insert, update, delete on " + version + ", " + table + " to \"" + user + "\"";
         Mono<Void> cleanUp = database.execute(CLEAN_UP.formatted(table), statement -> statement);
-        return MigrationSession.migrate(database, format, List.of(), grant)
+        return MigrationSession.migrate(database, format(table), List.of(), grant)
                 .doOnSuccess(done -> cleanup.update(Mono.delay(CLEANUP_INTERVAL, time.scheduler())
                         .then(cleanUp.onErrorComplete())
                         .repeat()

@@ -2,18 +2,22 @@ package dev.inlay.component.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.sql.SqlFormat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class ClusterScriptTests {
 
     @Test
-    void theScriptForAdministratorsIsTheMigration() {
-        String migration =
-                String.join(";\n", PostgresClusterStore.format("inlay_cluster_").statementsAfter(0)) + ";";
+    void theScriptsForAdministratorsAreTheMigrations() {
+        assertScript("cluster.sql", PostgresClusterStore.format("inlay_cluster_"));
+        assertScript("pubsub.sql", Schema.withPrefix("inlay_").format());
+        assertScript("locks.sql", PostgresLockStore.format("inlay_locks"));
+    }
 
-        assertThat(PostgresClusterStore.class.getResourceAsStream("cluster.sql"))
+    private static void assertScript(String name, SqlFormat format) {
+        assertThat(PostgresClusterStore.class.getResourceAsStream(name))
                 .asString(StandardCharsets.UTF_8)
-                .isEqualToNormalizingWhitespace(migration);
+                .isEqualToNormalizingWhitespace(String.join(";\n", format.statementsAfter(0)) + ";");
     }
 }

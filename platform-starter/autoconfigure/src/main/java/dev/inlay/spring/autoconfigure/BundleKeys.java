@@ -21,36 +21,22 @@ final class BundleKeys implements ClusterKeys {
         this.trusted = bundle.getManagers().getTrustManagers();
     }
 
-    /** @throws InvalidConfigurationPropertyValueException if there is no such bundle, or if it is incomplete */
+    /** @throws InvalidConfigurationPropertyValueException if there is no such bundle; the runtime checks its content */
     static BundleKeys of(String name, @Nullable SslBundles bundles) {
         if (bundles == null || !bundles.getBundleNames().contains(name)) {
-            throw invalid(
+            throw new InvalidConfigurationPropertyValueException(
+                    "inlay.cluster.ssl-bundle",
                     name,
                     "There is no SSL bundle with this name. Define it under spring.ssl.bundle, or remove the property to use"
                             + " keys from the database.");
         }
-        BundleKeys keys = new BundleKeys(name, complete(name, bundles.getBundle(name)));
+        BundleKeys keys = new BundleKeys(name, bundles.getBundle(name));
         bundles.addBundleUpdateHandler(name, keys::update);
         return keys;
     }
 
-    /** Without a trust store, anyone with a certificate of a public authority would be trusted. */
-    private static SslBundle complete(String name, SslBundle bundle) {
-        if (bundle.getStores().getKeyStore() == null || bundle.getStores().getTrustStore() == null) {
-            throw invalid(
-                    name,
-                    "Instances authenticate each other, so the bundle needs a keystore with the key of this instance and a"
-                            + " truststore with the authority of all instances.");
-        }
-        return bundle;
-    }
-
-    private static InvalidConfigurationPropertyValueException invalid(String name, String reason) {
-        return new InvalidConfigurationPropertyValueException("inlay.cluster.ssl-bundle", name, reason);
-    }
-
     private void update(SslBundle bundle) {
-        KeyManager[] newKeys = complete(name, bundle).getManagers().getKeyManagers();
+        KeyManager[] newKeys = bundle.getManagers().getKeyManagers();
         trusted = bundle.getManagers().getTrustManagers();
         keys = newKeys;
     }

@@ -6,6 +6,7 @@ import dev.inlay.lock.LockBlock;
 import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
+import dev.inlay.spring.health.ComponentHealthCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -14,9 +15,6 @@ import java.util.TreeMap;
 
 /** The components that {@code inlay.cluster.store} puts into its database. */
 record ClusterComponents(Store store, InlayProperties properties) {
-
-    /** Not a name that an application is likely to have given to a component of its own. */
-    private static final String NAME = "inlay-cluster";
 
     private static final ResourceSource SOURCE = ResourceSource.of("inlay.cluster.store");
 
@@ -30,7 +28,7 @@ record ClusterComponents(Store store, InlayProperties properties) {
 
     /** The one with the members, keys and jobs. */
     ComponentManifest cluster() {
-        return manifest(NAME, "cluster", "v1", metadata(4));
+        return manifest(ComponentHealthCheck.CLUSTER, "cluster", "v1", metadata(4));
     }
 
     List<ComponentManifest> defaults() {

@@ -74,7 +74,7 @@ final class ClusterConfigurer {
                 ? BundleKeys.of(
                         bundle, context.getBeanProvider(SslBundles.class).getIfAvailable())
                 : null;
-        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys));
+        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys)).leaveCluster(!mapper.isClusterMember());
         components.defaults().forEach(builder::defaultComponent);
     }
 

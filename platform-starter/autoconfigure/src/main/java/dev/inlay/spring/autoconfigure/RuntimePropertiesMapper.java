@@ -120,8 +120,8 @@ final class RuntimePropertiesMapper {
     boolean isClusterMember() {
         return clusterStore() != null
                 && !properties.kubernetes().enabled()
-                && !StringUtils.hasText(properties.actors().placementAddress())
-                && !StringUtils.hasText(properties.actors().schedulerAddress());
+                && service(properties.actors().placementAddress()).mode() != ServiceAddresses.Mode.REMOTE
+                && service(properties.actors().schedulerAddress()).mode() != ServiceAddresses.Mode.REMOTE;
     }
 
     /** Whether an actor can be in another instance. */

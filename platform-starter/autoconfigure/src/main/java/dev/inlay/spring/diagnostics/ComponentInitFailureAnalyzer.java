@@ -23,6 +23,11 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
     }
 
     private static String action(ComponentInitException failure, Throwable reason) {
+        if (failure.source().toString().equals("inlay.cluster.store")) {
+            // These components have neither initTimeout nor ignoreErrors for a user to set.
+            return "Check that the database of inlay.cluster.store is reachable, and the application's connection settings or"
+                    + " inlay.cluster.metadata. See docs/cluster.md.";
+        }
         if (reason instanceof InvalidComponentException) {
             return "Correct the component in " + failure.source() + ".";
         }

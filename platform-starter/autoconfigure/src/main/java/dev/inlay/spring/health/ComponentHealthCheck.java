@@ -2,6 +2,7 @@ package dev.inlay.spring.health;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.cluster.internal.ClusterStatus;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ComponentStatus.State;
 import dev.inlay.error.InlayException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +23,16 @@ import reactor.core.publisher.Mono;
  * the application was started without the component. The details contain the messages of {@link InlayException}s only,
  * because messages of other exceptions may contain secrets.
  *
- * <p>The outbox is listed like a component. It is always up, because events wait in it while a broker is down. Thread-safe.
+ * <p>The outbox is listed like a component. It is always up, because events wait in it while a broker is down.
+ *
+ * <p>The component of a cluster is also down while this instance is no member. Without a cluster, its name is listed while a second instance
+ * uses the same store. That entry is up, because each rolling deployment has two instances for a while. Thread-safe.
  */
 @InternalApi
 public final class ComponentHealthCheck {
+
+    /** The name of the cluster's component; not one that an application is likely to have given to its own. */
+    public static final String CLUSTER = "inlay-cluster";
 
     private static final String OUTBOX = "outbox";
 
@@ -47,17 +55,49 @@ public final class ComponentHealthCheck {
 
     /** Returns the names of the components. They may be added and removed at runtime. */
     public Stream<String> components() {
-        return Stream.concat(
-                runtime.components().stream().map(ComponentStatus::name),
-                outbox.get().map(used -> OUTBOX));
+        return Stream.of(
+                        runtime.components().stream().map(ComponentStatus::name),
+                        outbox.get().map(used -> OUTBOX),
+                        Stream.ofNullable(runtime.secondInstanceWarning()).map(warning -> CLUSTER))
+                .flatMap(Function.identity())
+                .distinct();
     }
 
     /** Checks a component. Completes with a result in any case. */
     public Mono<ComponentHealth> check(String component) {
+        if (component.equals(CLUSTER)) {
+            return Mono.defer(this::checkCluster);
+        }
         return Mono.justOrEmpty(
                         outbox.get().filter(used -> component.equals(OUTBOX)).findAny())
                 .map(ComponentHealthCheck::health)
                 .switchIfEmpty(Mono.defer(() -> checkComponent(component)));
+    }
+
+    private Mono<ComponentHealth> checkCluster() {
+        boolean hasComponent =
+                runtime.components().stream().anyMatch(status -> status.name().equals(CLUSTER));
+        return (hasComponent ? checkComponent(CLUSTER) : Mono.just(new ComponentHealth("UP", Map.of())))
+                .map(this::withMembership);
+    }
+
+    private ComponentHealth withMembership(ComponentHealth store) {
+        Map<String, Object> details = new LinkedHashMap<>(store.details());
+        String warning = runtime.secondInstanceWarning();
+        if (warning != null) {
+            details.put("warning", warning);
+        }
+        ClusterStatus cluster = runtime.clusterStatus();
+        if (cluster == null) {
+            return new ComponentHealth(store.status(), details);
+        }
+        details.put("hasLease", cluster.hasLease());
+        details.put("members", cluster.members().size());
+        String problem = cluster.problem();
+        if (problem != null) {
+            details.put("problem", problem);
+        }
+        return new ComponentHealth(cluster.hasLease() && problem == null ? store.status() : "DOWN", details);
     }
 
     private static ComponentHealth health(Outbox outbox) {

@@ -191,19 +191,6 @@ class ClusterSettingsTests {
     }
 
     @Test
-    void aBundleThatWouldTrustPublicAuthoritiesIsRefused() {
-        TestCertificate own = TestCertificate.create();
-        assertRefused(
-                application(POSTGRES)
-                        .withPropertyValues("inlay.cluster.ssl-bundle=peers")
-                        .withBean(
-                                DefaultSslBundleRegistry.class,
-                                () -> new DefaultSslBundleRegistry(
-                                        "peers", SslBundle.of(new PemSslStoreBundle(keyStore(own), null)))),
-                "a truststore");
-    }
-
-    @Test
     void theKeysFollowTheReloadOfTheirBundle() {
         DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("peers", bundle(TestCertificate.create()));
         BundleKeys keys = BundleKeys.of("peers", bundles);

@@ -3,6 +3,8 @@ package dev.inlay.spring.internal.actuator;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorRuntimeStatus;
 import dev.inlay.actor.RawActorClient;
+import dev.inlay.cluster.internal.ClusterStatus;
+import dev.inlay.cluster.internal.MemberDescription;
 import dev.inlay.error.InlayException;
 import dev.inlay.job.RawJobClient;
 import dev.inlay.job.internal.DeclaredJobs;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +49,9 @@ public final class InlayEndpoint {
     private static final int MAX_TEXT = 256;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    private static final String SECOND_INSTANCE =
+            "Another instance of this application uses the same store for actors and jobs. Set inlay.cluster.store in all of them.";
+
     private final InlayRuntime runtime;
     private final TimeSource time;
 
@@ -65,6 +71,7 @@ public final class InlayEndpoint {
     public Mono<Map<String, Object>> report() {
         return Mono.zip(subscriptions(), jobs(), (subscriptions, jobs) -> new Fields()
                 .with("appId", runtime.app().appId())
+                .with("warning", runtime.secondInstanceWarning() == null ? null : SECOND_INSTANCE)
                 .with("members", members())
                 .with("actors", actors())
                 .with("subscriptions", subscriptions)
@@ -73,6 +80,27 @@ public final class InlayEndpoint {
     }
 
     private Fields members() {
+        ClusterStatus cluster = runtime.clusterStatus();
+        return cluster == null ? actorHosts() : members(cluster);
+    }
+
+    private Fields members(ClusterStatus cluster) {
+        PeerAddress own = runtime.internalAddress();
+        Predicate<MemberDescription> isSelf = member -> own != null && own.equals(member.address());
+        List<MemberDescription> members = cluster.members().stream()
+                .sorted(Comparator.comparing((MemberDescription member) -> !isSelf.test(member))
+                        .thenComparing(MemberDescription::toString))
+                .toList();
+        return section(members, member -> member(
+                                member.app().appId(),
+                                member.address(),
+                                isSelf.test(member),
+                                member.actorTypes().size())
+                        .with("serving", member.isServing()))
+                .with("hasLease", cluster.hasLease());
+    }
+
+    private Fields actorHosts() {
         Map<ActorLocation, Set<String>> table =
                 runtime.client(RawActorClient.class).members();
         List<Fields> members = new ArrayList<>();

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.cluster;
+
+import org.jspecify.annotations.NullMarked;

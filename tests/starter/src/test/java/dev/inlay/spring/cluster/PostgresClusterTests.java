@@ -1,0 +1,143 @@
+package dev.inlay.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.actor.ActorClient;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
+import dev.inlay.lock.LockClient;
+import dev.inlay.pubsub.PublishClient;
+import dev.inlay.spring.apps.ActuatorClient;
+import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.autoconfigure.InlayPostgresAutoConfiguration;
+import dev.inlay.spring.cluster.ShopApplication.Customer;
+import dev.inlay.spring.cluster.ShopApplication.Visit;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Applications that have nothing in common but a PostgreSQL. */
+@Tag("slow")
+class PostgresClusterTests {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private static final List<String> CUSTOMERS =
+            IntStream.range(0, 30).mapToObj(n -> "customer-" + n).toList();
+
+    /** Has neither a web server nor actors. */
+    @ImportAutoConfiguration({InlayAutoConfiguration.class, InlayPostgresAutoConfiguration.class})
+    static class Worker {}
+
+    private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
+    private EmbeddedPostgres postgres;
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void startDatabase() throws IOException {
+        postgres = EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        applications.forEach(ConfigurableApplicationContext::close);
+        postgres.close();
+    }
+
+    private ConfigurableApplicationContext start(Class<?> type, String appId, String instance) {
+        applications.push(new SpringApplicationBuilder(type)
+                .web(type == Worker.class ? WebApplicationType.NONE : WebApplicationType.REACTIVE)
+                .registerShutdownHook(false)
+                .run(
+                        "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres",
+                        "--spring.datasource.username=postgres",
+                        "--inlay.cluster.store=postgresql",
+                        // No lease is to end on a busy machine.
+                        "--inlay.cluster.lease=10s",
+                        "--inlay.host-address=127.0.0.1",
+                        "--inlay.isolated=false",
+                        "--HOME=" + home,
+                        "--instance=" + instance,
+                        "--spring.application.name=" + appId,
+                        "--spring.main.banner-mode=off",
+                        "--spring.reactor.netty.shutdown-quiet-period=0s",
+                        "--server.port=0",
+                        "--management.health.redis.enabled=false",
+                        "--management.endpoint.health.show-details=always",
+                        "--management.endpoints.web.exposure.include=health,inlay"));
+        return applications.getFirst();
+    }
+
+    private static List<Visit> visitAll(InlayRuntime caller) {
+        return CUSTOMERS.stream()
+                .map(id -> caller.client(ActorClient.class)
+                        .proxy(Customer.class, id)
+                        .visit())
+                .toList();
+    }
+
+    @Test
+    void oneDatabaseAndOnePropertyGiveAllBuildingBlocksAcrossInstances() {
+        ConfigurableApplicationContext first = start(ShopApplication.class, "shop", "a");
+        ConfigurableApplicationContext second = start(ShopApplication.class, "shop", "b");
+        InlayRuntime a = first.getBean(InlayRuntime.class);
+        InlayRuntime b = second.getBean(InlayRuntime.class);
+        InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
+
+        a.state().blocking().save("order", "tea");
+        assertThat(b.state().blocking().get("order", String.class)).contains("tea");
+
+        assertThat(a.client(LockClient.class).blocking().tryLock("report")).isPresent();
+        assertThat(b.client(LockClient.class).blocking().tryLock("report")).isEmpty();
+
+        assertThat(IntStream.range(0, 40)
+                        .mapToObj(n -> worker.invoke().blocking().get("shop", "/instance", Visit.class)))
+                .extracting(Visit::instance)
+                .containsOnly("a", "b");
+
+        List<Visit> visits = visitAll(a);
+        assertThat(visits).extracting(Visit::instance).containsOnly("a", "b");
+        assertThat(visitAll(b))
+                .isEqualTo(visits.stream()
+                        .map(visit -> new Visit(visit.instance(), 2))
+                        .toList());
+
+        worker.client(PublishClient.class).blocking().publish("pubsub", "orders", "tea");
+        a.client(JobClient.class).blocking().schedule("report", JobOptions.after(Duration.ofMillis(100)));
+        b.client(ActorClient.class).proxy(Customer.class, "ann").remindLater();
+        await().atMost(LIMIT).until(() -> ShopApplication.CALLS.size() >= 3);
+
+        ActuatorClient actuator = new ActuatorClient(second);
+        await().atMost(LIMIT).untilAsserted(() -> actuator.get(200, "/inlay")
+                .jsonPath("members.items[*].appId")
+                .isEqualTo(List.of("shop", "shop", "worker"))
+                .jsonPath("members.items[*].self")
+                .isEqualTo(List.of(true, false, false)));
+        actuator.get(200, "/health")
+                .jsonPath("components.inlay.components.inlay-cluster.details.members")
+                .isEqualTo(3);
+
+        first.close();
+        assertThat(visitAll(worker)).containsOnly(new Visit("b", 3));
+        assertThat(ShopApplication.CALLS).containsExactlyInAnyOrder("event tea", "job", "reminder ann");
+        assertThat(home).as("has no local files").isEmptyDirectory();
+    }
+}

@@ -71,12 +71,12 @@ final class PostgresStateBenchmark {
                 The server does not wait for the disk (fsync is off), which would add to the gain from shared commits.
                 """.formatted(KEYS.size(), BYTES.length, settings.concurrency(), CONNECTIONS));
         try (Postgres postgres = Postgres.start();
+                R2dbcState driver = new R2dbcState(postgres.port(), CONNECTIONS);
                 EmbeddedState embedded = new EmbeddedState(
                         APP_ID,
                         "state.postgresql",
                         "v2",
-                        Map.of("connectionString", postgres.url(), "maxConns", Integer.toString(CONNECTIONS)));
-                R2dbcState driver = new R2dbcState(postgres.port(), CONNECTIONS)) {
+                        Map.of("connectionString", postgres.url(), "maxConns", Integer.toString(CONNECTIONS)))) {
             StateClient client = embedded.client();
             Flux.fromIterable(KEYS).flatMap(key -> client.save(key, BYTES)).blockLast(Duration.ofMinutes(1));
             List<MeasuredProcess> processes = List.of(MeasuredProcess.caller(), postgres.measured());

@@ -26,6 +26,8 @@ final class R2dbcState implements AutoCloseable {
             insert into state (key, value) values ($1, $2) on conflict (key)
             do update set value = excluded.value, etag = gen_random_uuid(), updated_at = now(), expires_at = null""";
 
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
     private final ConnectionPool pool;
 
     /** What a read of the state API returns. */
@@ -46,6 +48,7 @@ final class R2dbcState implements AutoCloseable {
                 .initialSize(connections)
                 .maxSize(connections)
                 .build());
+        pool.warmup().block(LIMIT);
     }
 
     Mono<Entry> get(String key) {
@@ -71,6 +74,6 @@ final class R2dbcState implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.disposeLater().block(Duration.ofSeconds(30));
+        pool.disposeLater().block(LIMIT);
     }
 }

@@ -136,7 +136,7 @@ public record InlayProperties(
                 healthTimeout,
                 shutdownDelay,
                 jsonMapper,
-                new Cluster(null, Duration.ofSeconds(5), null, Map.of()));
+                new Cluster(null, Duration.ofSeconds(5), null, Map.of(), true));
     }
 
     /** Properties with the default JSON mapper. */
@@ -411,12 +411,15 @@ public record InlayProperties(
      *     use keys from the database.
      * @param metadata Settings of the cluster's component by name, such as tablePrefix, or a connection other than the
      *     application's. The default components use that connection, too.
+     * @param member Whether this instance joins the cluster. If not, it runs alone with the same default components, and takes the
+     *     application's jobs and reminders out of the cluster.
      */
     public record Cluster(
             @Nullable Store store,
             @DefaultValue("5s") Duration lease,
             @Nullable String sslBundle,
-            @DefaultValue Map<String, String> metadata) {
+            @DefaultValue Map<String, String> metadata,
+            @DefaultValue("true") boolean member) {
 
         /** The databases that can keep a cluster. */
         public enum Store {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
+import dev.inlay.actor.RawActorClient;
 import dev.inlay.app.AppHealth;
 import dev.inlay.cluster.internal.ClusterSettings;
 import dev.inlay.codec.TypeRef;
@@ -19,6 +20,9 @@ import dev.inlay.job.JobOptions;
 import dev.inlay.job.RawJobClient;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.job.internal.cluster.ClusterJobScheduler;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -29,6 +33,7 @@ import dev.inlay.testkit.controlplane.FakeScheduler;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -97,13 +102,14 @@ class ClusterJobsTests {
 
     private ComponentManifest component(String name, String type, String version, int port) {
         return ComponentManifest.of(
-                name,
-                type,
-                version,
-                type.startsWith("state")
-                        ? Map.of("connectionString", server.url(database), "actorStateStore", "true")
-                        : Map.of("connectionString", server.url(database), "port", Integer.toString(port)),
-                ResourceSource.of("the test"));
+                        name,
+                        type,
+                        version,
+                        type.startsWith("state")
+                                ? Map.of("connectionString", server.url(database), "actorStateStore", "true")
+                                : Map.of("connectionString", server.url(database), "port", Integer.toString(port)),
+                        ResourceSource.of("the test"))
+                .withInitTimeout(LIMIT);
     }
 
     private InlayRuntimes.Builder alone() {
@@ -238,6 +244,46 @@ class ClusterJobsTests {
             stopRuntimes();
             runtimes.clear();
         }
+    }
+
+    @Test
+    void eachReminderFiresAfterTheInstanceThatRegisteredItHasStopped() {
+        InlayRuntime first = host();
+        host();
+        Flux.range(0, 20)
+                .map(id -> new Job(
+                        new JobKey(JobTarget.actor("Cart", "" + id), "expire"),
+                        null,
+                        "500ms",
+                        null,
+                        null,
+                        JobData.NONE,
+                        null))
+                .flatMap(reminder -> first.client(RawActorClient.class).createReminder(reminder, true))
+                .blockLast(LIMIT);
+
+        stop(first);
+        host();
+
+        until(() -> rows("jobs") == 0);
+        assertThat(runs).hasSize(20).doesNotHaveDuplicates();
+    }
+
+    /** An application with actors of the type {@code Cart}. */
+    private InlayRuntime host() {
+        InlayRuntime runtime = member().build();
+        runtimes.add(runtime);
+        byte[] configuration = "{\"entities\":[\"Cart\"]}".getBytes(StandardCharsets.UTF_8);
+        runtime.start()
+                .then(runtime.serve(request -> Mono.fromSupplier(() -> {
+                    if (request.method().contains("/remind/")) {
+                        runs.add(request.method());
+                    }
+                    return new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(configuration));
+                })))
+                .then(runtime.startInbound(AppHealth.alwaysHealthy()))
+                .block(LIMIT);
+        return runtime;
     }
 
     /** Has four triggers left, of which the next is due in an hour. */

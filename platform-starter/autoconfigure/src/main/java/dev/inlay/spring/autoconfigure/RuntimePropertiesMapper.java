@@ -119,6 +119,7 @@ final class RuntimePropertiesMapper {
     /** Whether instances find each other through their database. A control plane takes precedence. */
     boolean isClusterMember() {
         return clusterStore() != null
+                && properties.cluster().member()
                 && !properties.kubernetes().enabled()
                 && service(properties.actors().placementAddress()).mode() != ServiceAddresses.Mode.REMOTE
                 && service(properties.actors().schedulerAddress()).mode() != ServiceAddresses.Mode.REMOTE;

@@ -193,7 +193,7 @@ public final class JobMover {
         if (previous.inCluster()) {
             return leaveBehind(
                     previous,
-                    "they move only if the instance still has that property; see 'When the scheduler changes' in the guide to jobs");
+                    "they move only if the instance keeps that property, and has a scheduler or inlay.cluster.member=false");
         }
         // Another service might use this very file, and would lose each job that it "already has".
         if (file == null || (own != null && !own.inCluster())) {

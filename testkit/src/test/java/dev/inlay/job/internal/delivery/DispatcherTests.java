@@ -77,6 +77,20 @@ class DispatcherTests {
     }
 
     @Test
+    void aStreamThatAcceptsATargetNoLongerFinishesItsRunningTriggersAndGetsNoOthers() {
+        dispatcher.connect(1, accepts(SHOP));
+        trigger(job("a"));
+
+        assertThat(describe(dispatcher.change(1, accepts(CART)))).containsExactly("claim Cart");
+
+        assertThat(dispatcher.accepts(SHOP)).isFalse();
+        assertThat(trigger(job("b"))).containsExactly("b parked");
+        assertThat(dispatcher.claimed()).isEqualTo(1);
+        assertThat(describe(dispatcher.finish(1, 1, Outcome.SUCCEEDED))).containsExactly("a done");
+        assertThat(dispatcher.claimed()).isZero();
+    }
+
+    @Test
     void parksTriggersUntilAnApplicationAcceptsTheirTarget() {
         dispatcher.connect(1, accepts(CART));
 

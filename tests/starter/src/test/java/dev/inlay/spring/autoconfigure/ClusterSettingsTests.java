@@ -144,6 +144,14 @@ class ClusterSettingsTests {
     }
 
     @Test
+    void anInstanceThatIsNoMemberRunsAloneWithTheSameStores() {
+        application(POSTGRES).withPropertyValues("inlay.cluster.member=false").run(context -> {
+            assertThat(components(context)).contains("statestore (state.postgresql/v2)");
+            assertThat(context.getBean(InlayRuntime.class).clusterStatus()).isNull();
+        });
+    }
+
+    @Test
     void anIsolatedApplicationNeedsNoDatabase() {
         application("inlay.cluster.store=postgresql", "inlay.isolated=true").run(context -> {
             assertThat(components(context)).noneMatch(name -> name.contains("postgresql"));

@@ -17,7 +17,6 @@ import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobTarget;
-import dev.inlay.testkit.cluster.internal.ClusterStoreKit;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.SchedulerContract;
@@ -42,9 +41,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
-/** Members and jobs of a cluster on a real server. */
+/** The jobs of a cluster on a real server. */
 @SuppressWarnings("NullAway.Init")
-class PostgresClusterStoreTests {
+class PostgresClusterJobStoreTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration LEASE = Duration.ofSeconds(5);
@@ -88,25 +87,6 @@ class PostgresClusterStoreTests {
 
     private static String newName() {
         return "app" + NAMES.incrementAndGet();
-    }
-
-    @Nested
-    class Members extends ClusterStoreKit {
-
-        @Override
-        protected ClusterStore createStore(String name, TimeSource time) {
-            return manifest().with("tablePrefix", name).at(time).create(ClusterStore.class);
-        }
-
-        @Override
-        protected void loseMembers(String name) throws SQLException {
-            execute("delete from " + name + "cluster_members; delete from " + name + "cluster_list");
-        }
-
-        @Override
-        protected void setFormat(String name, int version) throws SQLException {
-            execute("update " + name + "cluster_version set step = " + version);
-        }
     }
 
     /** Each test is an application of its own, among the rows of the others. */

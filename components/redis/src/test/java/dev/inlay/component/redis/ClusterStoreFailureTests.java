@@ -16,6 +16,9 @@ import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import io.lettuce.core.KillArgs;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,7 +173,8 @@ class ClusterStoreFailureTests {
         int port = FreePorts.find();
         try (TestRedis primary = TestRedis.startWithStores();
                 TestRedis replica = primary.startReplica()) {
-            RedisSentinel sentinel = RedisSentinelTests.startSentinel(port, primary.port());
+            RedisSentinel sentinel = RedisSentinelTests.startSentinel(port, primary.port(), 60_000, 180_000);
+            RedisClient admin = RedisClient.create();
             try {
                 ClusterStore store = stores.open(Map.of(
                         "redisHost",
@@ -194,14 +198,21 @@ class ClusterStoreFailureTests {
                 long lost = result(store.put("b", "", HOUR).then(store.list())).version();
 
                 primary.kill();
+                RedisSentinelCommands<String, String> leader = admin.connectSentinel(RedisURI.create("127.0.0.1", port))
+                        .sync();
+                Awaitility.await("the failover")
+                        .atMost(Calls.TIMEOUT)
+                        .ignoreExceptions()
+                        .until(() -> leader.failover(RedisSentinelTests.MASTER).equals("OK"));
 
                 assertThat(findsLoss(jobs)).isTrue();
-                assertThat(result(jobs.join("a", "host:1").then(jobs.claimDue(NOW, 1)))
+                assertThat(whenConnected(jobs.join("a", "host:1").then(jobs.claimDue(NOW, 1)))
                                 .triggers())
                         .containsExactly(running);
                 assertThat(whenConnected(store.put("b", "", HOUR))).isFalse();
                 assertThat(result(store.list()).version()).isGreaterThan(lost);
             } finally {
+                admin.shutdown(Duration.ZERO, Duration.ofSeconds(2));
                 sentinel.stop();
             }
         }

@@ -73,7 +73,12 @@ class RedisSentinelTests {
         }
     }
 
-    static RedisSentinel startSentinel(int port, int masterPort) throws IOException {
+    private static RedisSentinel startSentinel(int port, int masterPort) throws IOException {
+        return startSentinel(port, masterPort, 300, 2_000);
+    }
+
+    static RedisSentinel startSentinel(int port, int masterPort, long downAfterMillis, long timeoutMillis)
+            throws IOException {
         RedisSentinel sentinel = new RedisSentinelBuilder()
                 .executableProvider(EmbeddedRedis.executable())
                 .bind("127.0.0.1")
@@ -81,8 +86,8 @@ class RedisSentinelTests {
                 .masterName(MASTER)
                 .masterPort(masterPort)
                 .quorumSize(1)
-                .downAfterMilliseconds(300)
-                .failOverTimeout(2000)
+                .downAfterMilliseconds(downAfterMillis)
+                .failOverTimeout(timeoutMillis)
                 .onShutdownForceStop(true)
                 .build();
         sentinel.start();

@@ -61,6 +61,8 @@ class ThreeInstancesTests {
     void start() throws IOException {
         redis = TestRedis.startWithStores("dir " + folder);
         instances = Stream.of("0", "1", "2").map(this::start).toList();
+        // The actor moves while hosts join.
+        until(() -> instances.stream().allMatch(ThreeInstancesTests::knowsAllHosts));
     }
 
     @AfterEach
@@ -84,6 +86,10 @@ class ThreeInstancesTests {
             Mono<Void> work = request.method().endsWith("job/lost") ? releaseLost.asMono() : Mono.empty();
             return (request.method().endsWith("job/long") ? release.asMono() : work).thenReturn(ok(name));
         });
+    }
+
+    private static boolean knowsAllHosts(InlayRuntime instance) {
+        return instance.client(RawActorClient.class).members().size() == 3;
     }
 
     private List<String> receivers(String path) {

@@ -1,8 +1,10 @@
 package dev.inlay.cluster.internal;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.identity.IdentityTls;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.internal.RevocableCredentials;
 import dev.inlay.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -14,11 +16,14 @@ sealed interface ClusterIdentity {
     /** @param trustDomain that of a certificate from the database */
     static ClusterIdentity of(AppIdentity app, String trustDomain, @Nullable ClusterKeys keys, TimeSource time) {
         if (keys != null) {
-            return new Supplied(new SuppliedCredentials(keys));
+            SuppliedContexts contexts = new SuppliedContexts(keys);
+            return new Supplied(contexts, contexts.credentials());
         }
         SpiffeId id = new SpiffeId(trustDomain, app.namespaceOrDefault(), app.appId());
         StoredIdentity identity = new StoredIdentity(id, time, Schedulers.boundedElastic());
-        return new Stored(identity, new StoredCredentials(identity, trustDomain, id.namespace(), time));
+        IdentityTls tls = new IdentityTls(identity, time).withoutResumption();
+        PeerCredentials mutual = PeerCredentials.mutualTls(tls, trustDomain, id.namespace());
+        return new Stored(identity, new RevocableCredentials(mutual, identity.replacements()));
     }
 
     /** No handshake succeeds before {@link #start} has completed. */
@@ -45,11 +50,11 @@ sealed interface ClusterIdentity {
         }
     }
 
-    record Supplied(SuppliedCredentials credentials) implements ClusterIdentity {
+    record Supplied(SuppliedContexts contexts, PeerCredentials credentials) implements ClusterIdentity {
 
         @Override
         public Mono<Void> start(ClusterStore store) {
-            return Mono.<Void>fromRunnable(credentials::start).subscribeOn(Schedulers.boundedElastic());
+            return Mono.<Void>fromRunnable(contexts::start).subscribeOn(Schedulers.boundedElastic());
         }
     }
 }

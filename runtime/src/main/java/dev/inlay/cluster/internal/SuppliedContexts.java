@@ -1,13 +1,8 @@
 package dev.inlay.cluster.internal;
 
-import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.identity.internal.SwitchingSslContext;
 import dev.inlay.peer.PeerCredentials;
-import io.grpc.ChannelCredentials;
-import io.grpc.ServerCredentials;
-import io.grpc.netty.NettySslContextChannelCredentials;
-import io.grpc.netty.NettySslContextServerCredentials;
+import dev.inlay.peer.internal.ContextCredentials;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Mutual TLS with the application's own keys. Whoever has a trusted certificate is a member, whatever names it has. New keys apply to new
  * connections, unless they are unusable. Thread-safe.
  */
-final class SuppliedCredentials implements PeerCredentials {
+final class SuppliedContexts {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
@@ -27,13 +22,18 @@ final class SuppliedCredentials implements PeerCredentials {
 
     private record State(SuppliedTls.Certificates certificates, SuppliedTls.Contexts contexts) {}
 
-    SuppliedCredentials(ClusterKeys source) {
+    SuppliedContexts(ClusterKeys source) {
         this.source = source;
     }
 
     /** Reads the keys for the first time, and fails if they are unusable. May block. */
     void start() {
         contexts();
+    }
+
+    PeerCredentials credentials() {
+        return new ContextCredentials(
+                () -> contexts().client(), () -> contexts().server(), "the certificate of " + source.describe());
     }
 
     private SuppliedTls.Contexts contexts() {
@@ -59,31 +59,5 @@ final class SuppliedCredentials implements PeerCredentials {
             }
             return present.contexts;
         }
-    }
-
-    @Override
-    public ChannelCredentials forClient(AppIdentity callee) {
-        return client();
-    }
-
-    @Override
-    public ChannelCredentials forService(String service) {
-        return client();
-    }
-
-    private ChannelCredentials client() {
-        return NettySslContextChannelCredentials.create(
-                new SwitchingSslContext(() -> contexts().client()));
-    }
-
-    @Override
-    public ServerCredentials forServer() {
-        return NettySslContextServerCredentials.create(
-                new SwitchingSslContext(() -> contexts().server()));
-    }
-
-    @Override
-    public String describe() {
-        return "the certificate of " + source.describe();
     }
 }

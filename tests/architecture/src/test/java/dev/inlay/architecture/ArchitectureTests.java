@@ -152,7 +152,6 @@ class ArchitectureTests {
                     "dev.inlay.job.internal.sql..",
                     "dev.inlay.job.internal.store..",
                     "dev.inlay.job.internal.trigger..",
-                    "dev.inlay.component.redis.job..",
                     "dev.inlay.testkit.internal.job..",
                     "dev.inlay.placement..",
                     "dev.inlay.grpc..",
@@ -161,6 +160,9 @@ class ArchitectureTests {
                     "dev.inlay.testkit.controlplane..",
                     "dev.inlay.protocol..",
                     "dev.inlay.testkit.classlist..")
+            .and()
+            // The JobStore of Redis.
+            .haveNameNotMatching("dev\\.inlay\\.component\\.redis\\.\\w*(Job|FailedTriggers).*")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.inlay.protocol..", "io.dapr..", "com.google.protobuf..", "io.grpc..")

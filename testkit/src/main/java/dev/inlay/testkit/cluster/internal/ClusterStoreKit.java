@@ -158,7 +158,8 @@ public abstract class ClusterStoreKit implements ComponentRules {
 
     @Test
     final void a_version_is_not_used_again_after_the_database_has_lost_it() throws Exception {
-        long start = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+        long start =
+                ChronoUnit.MICROS.between(Instant.EPOCH, TimeSource.system().now());
         long lost = result(first().put("a", "", LONG)
                         .then(first().put("b", "", LONG))
                         .then(first().list()))

@@ -362,7 +362,8 @@ public abstract class SchedulerContract {
 
         @Override
         public long now(TimeUnit unit) {
-            return unit.convert(Duration.between(Instant.EPOCH, Instant.now()).plus(skipped));
+            return unit.convert(
+                    Duration.between(Instant.EPOCH, TimeSource.system().now()).plus(skipped));
         }
 
         @Override

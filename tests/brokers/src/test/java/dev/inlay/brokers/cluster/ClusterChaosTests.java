@@ -110,8 +110,9 @@ class ClusterChaosTests {
             restartInTurn(IS_LONG ? 3 : 1);
             report(name, "SIGSTOP", suspend(running.get(0)));
             report(name, "a partition", partition(running.get(1)));
-            report(name, "a restart of the database", restartDatabase());
             report(name, "kill -9", kill(running.get(2)));
+            // Last, because results that wait for the database would die with an instance.
+            report(name, "a restart of the database", restartDatabase());
         } while (Instant.now().isBefore(start.plus(LENGTH)));
         Instant end = Instant.now();
         load.close();

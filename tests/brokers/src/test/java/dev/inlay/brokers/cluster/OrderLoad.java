@@ -129,14 +129,14 @@ final class OrderLoad implements AutoCloseable {
         return Stream.generate(failures::poll).takeWhile(Objects::nonNull).toList();
     }
 
-    /** Calls actors that are spread over all instances through each of these, every 200 ms until all respond in time. */
+    /** Changes actors that are spread over all instances through these, every 200 ms until all respond in time. */
     void awaitActors(List<OrderService> callers) {
         await().atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions()
                 .until(() -> CompletableFuture.allOf(IntStream.range(0, 24)
-                                        .mapToObj(i -> order(callers.get(i % callers.size()), "probe-" + i, 0))
+                                        .mapToObj(i -> order(callers.get(i % callers.size()), "probe-" + i, 1))
                                         .toArray(CompletableFuture[]::new))
                                 .get(1, TimeUnit.SECONDS)
                         == null);

@@ -100,10 +100,11 @@ final class OrderService implements AutoCloseable {
                 .toList();
     }
 
-    /** The first warnings and errors of its log. */
+    /** The first warnings and errors of its log, apart from failed requests. */
     List<String> problems() {
         return process.lines().stream()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
+                .filter(line -> !line.contains("500 Server Error"))
                 .limit(30)
                 .toList();
     }

@@ -7,6 +7,7 @@ import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +34,9 @@ final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
     private static final int RENEWALS_PER_LEASE = 5;
+
+    /** A renewal is also how a member learns of a change, and calls of a moved actor are repeated only for some seconds. */
+    private static final Duration MAX_PERIOD = Duration.ofSeconds(1);
 
     /** While members apply a change, rounds are this far apart for each member, so that their number per second does not grow. */
     private static final Duration HURRY_PER_MEMBER = Duration.ofMillis(10);
@@ -93,7 +97,7 @@ final class Membership {
         this.id = id;
         this.participant = participant;
         this.lease = lease;
-        this.period = lease.dividedBy(RENEWALS_PER_LEASE);
+        this.period = Collections.min(List.of(lease.dividedBy(RENEWALS_PER_LEASE), MAX_PERIOD));
         this.time = time;
         this.worker = time.detachedScheduler().createWorker();
         this.list = MemberList.empty(id);
@@ -342,7 +346,6 @@ final class Membership {
             LOG.warn("The lease in the cluster cannot be renewed, retrying: {}", reason(error));
         }
         failure = reason(error);
-        postponeEvictions();
         if (!isFollowing) {
             releaseAll();
         }
@@ -368,7 +371,10 @@ final class Membership {
                                 failRound(e);
                             }
                         }),
-                        error -> worker.schedule(() -> failRound(error)));
+                        error -> worker.schedule(() -> {
+                            postponeEvictions();
+                            failRound(error);
+                        }));
     }
 
     private <T> Mono<T> limited(Mono<T> operation) {

@@ -32,6 +32,7 @@ class ClusterSimulationTests {
     private final List<SimulatedInstance> instances = new ArrayList<>();
 
     private Supplier<Duration> drainTime = () -> ofMillis(random.nextInt(20) == 0 ? 3000 : random.nextInt(50));
+    private Duration lease = ClusterSettings.DEFAULT_LEASE;
     private int actors = 60;
     private int started;
     private int answered;
@@ -77,6 +78,37 @@ class ClusterSimulationTests {
         assertThat(refused).isZero();
         assertThat(database.evictions).isZero();
         assertThat(database.size()).isEqualTo(3);
+    }
+
+    /** A call that finds its actor moved is repeated for five seconds. */
+    @Test
+    void aLongLeaseDoesNotSlowDownAMove() {
+        lease = Duration.ofMinutes(1);
+        startSettled(1);
+        for (int i = 0; i < 10; i++) {
+            drainTime = () -> ofMillis(1);
+            run(ofMillis(random.nextInt(12_000)));
+            start();
+            run(ofSeconds(3));
+
+            assertThat(unanswered()).isZero();
+            assertThat(instances).allSatisfy(each -> assertThat(resolve(each)).hasSameSizeAs(instances));
+        }
+    }
+
+    @Test
+    void aDeadMemberOfANewerReleaseIsEvictedAlthoughItCannotBeRead() {
+        startSettled(2);
+
+        database.new Connection(clock.new Process(0))
+                .put("newer", "{\"version\":99}", lease)
+                .subscribe();
+        run(ofSeconds(3));
+        assertThat(any().member.status().problem()).contains("format version 99");
+        run(ofSeconds(5));
+
+        assertThat(database.size()).isEqualTo(2);
+        assertThat(any().member.status().problem()).isNull();
     }
 
     @Test
@@ -232,6 +264,7 @@ class ClusterSimulationTests {
                 address,
                 clock.new Process(random.nextLong() / 4),
                 database,
+                lease,
                 () -> drainTime.get());
         instances.add(instance);
         instance.start();

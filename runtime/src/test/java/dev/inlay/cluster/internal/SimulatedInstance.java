@@ -42,13 +42,14 @@ final class SimulatedInstance implements Placement.MoveListener {
             PeerAddress address,
             SimulatedClock.Process process,
             SimulatedDatabase database,
+            Duration lease,
             Supplier<Duration> drainTime) {
         this.address = address;
         this.process = process;
         this.drainTime = drainTime;
         this.connection = database.new Connection(process);
         this.member =
-                new ClusterMember(id, APP, Mono.empty(), ClusterSettings.DEFAULT_LEASE, POINTS, TimeSource.of(process));
+                new ClusterMember(id, APP, Mono.empty(), lease, POINTS, TimeSource.of(process));
         this.placement = member.placement();
         placement.onMove(this);
     }

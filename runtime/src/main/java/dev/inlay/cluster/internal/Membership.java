@@ -5,6 +5,7 @@ import dev.inlay.cluster.internal.MemberStore.Renewal;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.DetachedScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,6 +67,7 @@ final class Membership {
     private final Duration lease;
     private final Duration period;
     private final TimeSource time;
+    private final Scheduler timers;
     private final Scheduler.Worker worker;
     private final Disposable.Swap nextRound = Disposables.swap();
     private final Disposable.Swap expiry = Disposables.swap();
@@ -99,7 +101,9 @@ final class Membership {
         this.lease = lease;
         this.period = Collections.min(List.of(lease.dividedBy(RENEWALS_PER_LEASE), MAX_PERIOD));
         this.time = time;
-        this.worker = time.detachedScheduler().createWorker();
+        // Actors and handlers run on the shared threads, where a slow one would cost the lease.
+        this.timers = DetachedScheduler.exclusive(time.detachedScheduler(), "inlay-membership");
+        this.worker = timers.createWorker();
         this.list = MemberList.empty(id);
         this.leaseEnd = time.nanoTime();
         this.evictsFrom = leaseEnd;
@@ -137,7 +141,8 @@ final class Membership {
                     sink.onCancel(() -> worker.schedule(() -> waiters.remove(waiter)));
                     hurry();
                 }))
-                .timeout(lease.plus(period.multipliedBy(2)), Mono.empty(), time.detachedScheduler());
+                .timeout(lease.plus(period.multipliedBy(2)), Mono.empty(), timers)
+                .publishOn(time.detachedScheduler());
     }
 
     /** Looks for a new version soon. */
@@ -155,24 +160,25 @@ final class Membership {
 
     /** Ends the membership. Never fails: the lease ends by itself, too. */
     Mono<Void> leave() {
-        return Mono.create(done -> worker.schedule(() -> {
-            isLeaving = true;
-            nextRound.dispose();
-            expiry.dispose();
-            releaseAll();
-            // After the round, which might add the member again.
-            afterRound = () -> remove().subscribe(null, null, done::success);
-            if (!isInRound) {
-                afterRound.run();
-            }
-        }));
+        return Mono.<Void>create(done -> worker.schedule(() -> {
+                    isLeaving = true;
+                    nextRound.dispose();
+                    expiry.dispose();
+                    releaseAll();
+                    // After the round, which might add the member again.
+                    afterRound = () -> remove().subscribe(null, null, done::success);
+                    if (!isInRound) {
+                        afterRound.run();
+                    }
+                }))
+                .publishOn(time.detachedScheduler());
     }
 
     private Mono<Void> remove() {
         MemberStore members = store;
         return members == null
                 ? Mono.empty()
-                : limited(members.remove(id))
+                : limited(Mono.defer(() -> members.remove(id)))
                         .doOnError(error -> LOG.warn(
                                 "This instance stays a member of the cluster until its lease ends: {}", reason(error)))
                         .onErrorComplete();
@@ -187,8 +193,7 @@ final class Membership {
     }
 
     private Disposable later(long at, Runnable task) {
-        return time.detachedScheduler()
-                .schedule(() -> worker.schedule(task), Math.max(0, at - time.nanoTime()), TimeUnit.NANOSECONDS);
+        return timers.schedule(() -> worker.schedule(task), Math.max(0, at - time.nanoTime()), TimeUnit.NANOSECONDS);
     }
 
     private void round() {
@@ -199,12 +204,14 @@ final class Membership {
         isInRound = true;
         isWanted = false;
         lastRound = time.nanoTime();
-        String description = participant.describe().toJson();
-        if (description.equals(stored)) {
-            renew(members);
-        } else {
-            put(members, description);
-        }
+        inRound(() -> {
+            String description = participant.describe().toJson();
+            if (description.equals(stored)) {
+                renew(members);
+            } else {
+                put(members, description);
+            }
+        });
     }
 
     private void put(MemberStore members, String description) {
@@ -262,9 +269,10 @@ final class Membership {
             } else if (storedSince == 0) {
                 storedSince = next.version();
             }
-            list = next;
             isFollowing = true;
             participant.follow(next);
+            // Not earlier: the next renewal acknowledges it.
+            list = next;
             isWanted |= acknowledged != next.version();
             endRound();
         });
@@ -364,21 +372,24 @@ final class Membership {
         limited(operation)
                 .singleOptional()
                 .subscribe(
-                        result -> worker.schedule(() -> {
-                            try {
-                                next.accept(result);
-                            } catch (RuntimeException e) {
-                                failRound(e);
-                            }
-                        }),
+                        result -> worker.schedule(() -> inRound(() -> next.accept(result))),
                         error -> worker.schedule(() -> {
                             postponeEvictions();
                             failRound(error);
                         }));
     }
 
+    /** A round that does not end would be the last, and would hold up the shutdown. */
+    private void inRound(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            failRound(e);
+        }
+    }
+
     private <T> Mono<T> limited(Mono<T> operation) {
-        return operation.timeout(timeout(), time.detachedScheduler());
+        return operation.timeout(timeout(), timers);
     }
 
     /** Leaves time for a second attempt within the lease. */

@@ -2,8 +2,10 @@ package dev.inlay.time.internal;
 
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Operators;
@@ -20,20 +22,42 @@ import reactor.util.context.Context;
  */
 public final class DetachedScheduler implements Scheduler {
 
-    public static final Scheduler INSTANCE = new DetachedScheduler();
+    public static final Scheduler INSTANCE =
+            new DetachedScheduler(IntStream.rangeClosed(1, Schedulers.DEFAULT_POOL_SIZE)
+                    .mapToObj(number -> executor(work -> new DetachedThread(work, "inlay-detached-" + number)))
+                    .toArray(ScheduledThreadPoolExecutor[]::new));
+
+    private static final long IDLE_SECONDS = 10;
 
     /** Each has one thread, which keeps the tasks of a worker in order. */
-    private final ScheduledThreadPoolExecutor[] executors =
-            new ScheduledThreadPoolExecutor[Schedulers.DEFAULT_POOL_SIZE];
+    private final ScheduledThreadPoolExecutor[] executors;
 
     private final AtomicInteger turn = new AtomicInteger();
 
-    private DetachedScheduler() {
-        for (int i = 0; i < executors.length; i++) {
-            String name = "inlay-detached-" + (i + 1);
-            executors[i] = new ScheduledThreadPoolExecutor(1, work -> new DetachedThread(work, name));
-            executors[i].setRemoveOnCancelPolicy(true);
+    private DetachedScheduler(ScheduledThreadPoolExecutor... executors) {
+        this.executors = executors;
+    }
+
+    /**
+     * A scheduler with a thread of its own, for tasks that must not wait for others. The thread ends when there are no tasks.
+     *
+     * @param shared is returned if it belongs to a custom time source
+     */
+    public static Scheduler exclusive(Scheduler shared, String name) {
+        if (!shared.equals(INSTANCE)) {
+            return shared;
         }
+        // No DetachedThread, because Handoff lets the code of callers continue on those.
+        ScheduledThreadPoolExecutor executor = executor(work -> DetachedThreads.create(work, name));
+        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        return new DetachedScheduler(executor);
+    }
+
+    private static ScheduledThreadPoolExecutor executor(ThreadFactory threads) {
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, threads);
+        executor.setRemoveOnCancelPolicy(true);
+        return executor;
     }
 
     static boolean isCurrentThread() {

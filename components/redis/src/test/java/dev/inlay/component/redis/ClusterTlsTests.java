@@ -105,7 +105,7 @@ class ClusterTlsTests {
                 .defaultActorStore("statestore")
                 .component(manifest("statestore", "state.redis", metadata))
                 .cluster(new ClusterSettings(
-                        manifest("cluster", "cluster.redis", metadata), Duration.ofSeconds(2), keys));
+                        manifest("cluster", "cluster.redis", metadata), Duration.ofSeconds(10), keys));
     }
 
     private static InlayRuntimes.Builder member(String appId) {

@@ -34,10 +34,14 @@ record DefaultConnectionFactory(ComponentFactory factory, Supplier<ApplicationPo
 
     @Override
     public List<MetadataField> fields() {
-        // Manifests are validated on the thread that creates the runtime, which unlike that of create may wait for
-        // beans.
-        database.get();
+        // Looks now: manifests are validated on the thread that creates the runtime, which may wait for beans.
+        var unused = database.get();
         return factory.fields();
+    }
+
+    @Override
+    public boolean acceptsUnknownFields() {
+        return factory.acceptsUnknownFields();
     }
 
     @Override

@@ -234,7 +234,7 @@ class ClusterSimulationTests {
 
     private void injectFault(int size) {
         Duration duration = ofMillis(random.nextInt(12_000));
-        if (instances.size() < size && random.nextBoolean() || instances.size() < 3) {
+        if ((instances.size() < size && random.nextBoolean()) || instances.size() < 3) {
             start();
             return;
         }

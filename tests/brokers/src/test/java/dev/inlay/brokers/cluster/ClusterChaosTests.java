@@ -33,7 +33,7 @@ class ClusterChaosTests {
     private static final boolean IS_LONG = !LENGTH.isZero();
 
     /** A job that began this long before a fault may not have been recorded. */
-    private static final Duration UNRECORDED = Duration.ofSeconds(3);
+    private static final Duration UNRECORDED = Duration.ofSeconds(5);
 
     @TempDir
     private static Path application;

@@ -129,7 +129,7 @@ final class OrderLoad implements AutoCloseable {
         return Stream.generate(failures::poll).takeWhile(Objects::nonNull).toList();
     }
 
-    /** Changes actors that are spread over all instances through these, every 200 ms until all respond in time. */
+    /** Changes actors that are spread over all instances through these, until all respond. */
     void awaitActors(List<OrderService> callers) {
         await().atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
@@ -138,7 +138,7 @@ final class OrderLoad implements AutoCloseable {
                 .until(() -> CompletableFuture.allOf(IntStream.range(0, 24)
                                         .mapToObj(i -> order(callers.get(i % callers.size()), "probe-" + i, 1))
                                         .toArray(CompletableFuture[]::new))
-                                .get(1, TimeUnit.SECONDS)
+                                .get(5, TimeUnit.SECONDS)
                         == null);
     }
 

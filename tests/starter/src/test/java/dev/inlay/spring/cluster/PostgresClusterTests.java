@@ -1,5 +1,7 @@
 package dev.inlay.spring.cluster;
 
+import java.util.stream.Stream;
+import dev.inlay.actor.RawActorClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -101,6 +103,14 @@ class PostgresClusterTests {
         InlayRuntime a = first.getBean(InlayRuntime.class);
         InlayRuntime b = second.getBean(InlayRuntime.class);
         InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
+
+        await().atMost(LIMIT)
+                .until(() -> Stream.of(a, b, worker)
+                        .allMatch(each -> each.client(RawActorClient.class).members().size() == 2
+                                && each.clusterStatus().members().stream()
+                                                .filter(member -> member.isServing() && member.app().appId().equals("shop"))
+                                                .count()
+                                        == 2));
 
         a.state().blocking().save("order", "tea");
         assertThat(b.state().blocking().get("order", String.class)).contains("tea");

@@ -51,8 +51,8 @@ class JobWriterTests {
     }
 
     private List<Integer> count() {
-        return queue.transaction(
-                        database -> database.query("select count(*) as total from numbers", none -> {}, row -> row.getInt("total")))
+        return queue.transaction(database ->
+                        database.query("select count(*) as total from numbers", none -> {}, row -> row.getInt("total")))
                 .blockOptional(LIMIT)
                 .orElseThrow();
     }

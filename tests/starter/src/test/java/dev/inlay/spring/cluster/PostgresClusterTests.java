@@ -1,12 +1,11 @@
 package dev.inlay.spring.cluster;
 
-import java.util.stream.Stream;
-import dev.inlay.actor.RawActorClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
+import dev.inlay.actor.RawActorClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.lock.LockClient;
@@ -24,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,13 +104,13 @@ class PostgresClusterTests {
         InlayRuntime b = second.getBean(InlayRuntime.class);
         InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
 
-        await().atMost(LIMIT)
-                .until(() -> Stream.of(a, b, worker)
-                        .allMatch(each -> each.client(RawActorClient.class).members().size() == 2
-                                && each.clusterStatus().members().stream()
-                                                .filter(member -> member.isServing() && member.app().appId().equals("shop"))
-                                                .count()
-                                        == 2));
+        await().atMost(LIMIT).until(() -> Stream.of(a, b, worker)
+                .allMatch(each -> each.client(RawActorClient.class).members().size() == 2
+                        && each.clusterStatus().members().stream()
+                                        .filter(member -> member.isServing()
+                                                && member.app().appId().equals("shop"))
+                                        .count()
+                                == 2));
 
         a.state().blocking().save("order", "tea");
         assertThat(b.state().blocking().get("order", String.class)).contains("tea");

@@ -73,6 +73,7 @@ public final class TriggerLoop {
     private int pendingWrites;
     private boolean isClaiming;
     private boolean isClaimingParked;
+    private boolean isCheckingParked;
     private boolean isRunning;
     private boolean isFailing;
     private volatile boolean isStopping;
@@ -482,7 +483,13 @@ public final class TriggerLoop {
 
     /** Another replica may have parked triggers that an application accepts which is only connected to this one. */
     private void checkParked() {
+        // While the database is silent, the checks would pile up in front of the other reads.
+        if (isCheckingParked) {
+            return;
+        }
+        isCheckingParked = true;
         store.parkedTargets()
+                .doOnTerminate(() -> loop.schedule(() -> isCheckingParked = false))
                 .subscribe(
                         targets -> loop.schedule(() ->
                                 targets.stream().filter(dispatcher::accepts).forEach(this::claimParked)),

@@ -1,0 +1,48 @@
+package dev.inlay.job.internal.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.JobTimes;
+import dev.inlay.time.TimeSource;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Sinks;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+class TriggerLoopTests {
+
+    private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @Test
+    void callsDoNotPileUpWhileTheDatabaseIsSilent() {
+        List<String> calls = new ArrayList<>();
+        Sinks.Empty<Object> reply = Sinks.empty();
+        JobStore silent = proxy(JobStore.class, (store, method, arguments) -> {
+            calls.add(method.getName());
+            return reply.asMono();
+        });
+        TriggerListener unused = proxy(TriggerListener.class, (listener, method, arguments) -> method);
+        new TriggerLoop(silent, new JobTimes(ZoneOffset.UTC), unused, 1 << 20, 1 << 20, clock, TimeSource.of(clock))
+                .start();
+
+        clock.advanceTimeBy(Duration.ofSeconds(30));
+        assertThat(calls).containsExactly("claimDue", "parkedTargets");
+
+        calls.clear();
+        reply.tryEmitError(new StoreException(new TimeoutException(), false));
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        assertThat(calls).containsExactlyInAnyOrder("claimDue", "parkedTargets");
+    }
+}

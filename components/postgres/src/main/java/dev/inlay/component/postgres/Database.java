@@ -7,6 +7,7 @@ import io.r2dbc.pool.ConnectionPoolConfiguration;
 import io.r2dbc.postgresql.api.Notification;
 import io.r2dbc.postgresql.api.PostgresqlConnection;
 import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.Readable;
 import io.r2dbc.spi.Result;
 import io.r2dbc.spi.Statement;
@@ -72,11 +73,17 @@ final class Database {
     }
 
     private ConnectionPool newPool() {
-        return new ConnectionPool(ConnectionPoolConfiguration.builder(connector)
+        return newPool(connector, settings);
+    }
+
+    static ConnectionPool newPool(ConnectionFactory connections, Settings settings) {
+        return new ConnectionPool(ConnectionPoolConfiguration.builder(connections)
                 .initialSize(0)
                 .maxSize(settings.maxConnections())
                 .maxIdleTime(settings.maxIdleTime())
                 .acquireRetry(0)
+                // Closing a connection that the server has reset fails, and Reactor would log that as an error.
+                .customizer(builder -> builder.destroyHandler(Database::release))
                 .build());
     }
 

@@ -176,7 +176,12 @@ class ThreeInstancesTests {
         release.tryEmitEmpty();
         until(this::hasNoJobs);
         assertThat(receivers("job/long")).hasSize(1);
-        assertThat(instances.stream().map(ThreeInstancesTests::hostOfCart).distinct())
-                .hasSize(1);
+        // If the restart has outlasted the leases, the actor moves while its hosts join again.
+        until(() -> instances.stream().allMatch(ThreeInstancesTests::knowsAllHosts)
+                && instances.stream()
+                                .map(ThreeInstancesTests::hostOfCart)
+                                .distinct()
+                                .count()
+                        == 1);
     }
 }

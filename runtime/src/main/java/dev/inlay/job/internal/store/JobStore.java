@@ -18,7 +18,10 @@ import reactor.core.publisher.Mono;
  * others expel it, which returns its triggers. From then on nothing that it writes about them has an effect.
  *
  * <p>Each job is in one queue: scheduled (by the time of its next attempt), claimed by the run of a replica, parked for its target, or
- * failed. Each operation is atomic. One on a claimed trigger has an effect only if the job is in the queue of this run and has the same
+ * failed. What an operation does to one job is atomic. One on any number of jobs, as a list or the return of triggers, may work in pages:
+ * it can miss a job that is written meanwhile, and be done in part when it fails.
+ *
+ * <p>An operation on a claimed trigger has an effect only if the job is in the queue of this run and has the same
  * generation and numbers of triggers and failures, so it can be repeated. Times are stored in microseconds and come from the caller. Keys
  * are ordered by their bytes in UTF-8. An object is one replica. {@code JobStoreRules} in the testkit checks all this.
  *

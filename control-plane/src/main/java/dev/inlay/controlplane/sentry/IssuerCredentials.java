@@ -3,10 +3,10 @@ package dev.inlay.controlplane.sentry;
 import dev.inlay.identity.CertificateChainValidator;
 import dev.inlay.identity.Pem;
 import dev.inlay.identity.SpiffeId;
+import dev.inlay.identity.internal.Keys;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -52,7 +52,7 @@ record IssuerCredentials(List<X509Certificate> anchors, List<X509Certificate> ch
             throw new IllegalArgumentException("failed to parse issuer chain: there is no certificate");
         }
         PrivateKey key = Pem.privateKey(keyPem);
-        if (!isKeyPair(chain.get(0).getPublicKey(), key)) {
+        if (!Keys.isKeyPair(chain.get(0).getPublicKey(), key)) {
             throw new IllegalArgumentException("issuer key does not match issuer certificate");
         }
         try {
@@ -80,28 +80,6 @@ record IssuerCredentials(List<X509Certificate> anchors, List<X509Certificate> ch
         try {
             certificate.verify(certificate.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
-    }
-
-    /** Whether both keys belong to the same key pair. */
-    static boolean isKeyPair(PublicKey publicKey, PrivateKey privateKey) {
-        String algorithm =
-                switch (privateKey.getAlgorithm()) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> "Ed25519";
-                };
-        try {
-            byte[] probe = {1};
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(privateKey);
-            signature.update(probe);
-            byte[] signed = signature.sign();
-            signature.initVerify(publicKey);
-            signature.update(probe);
-            return signature.verify(signed);
         } catch (GeneralSecurityException e) {
             return false;
         }

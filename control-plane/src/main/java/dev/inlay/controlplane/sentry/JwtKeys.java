@@ -10,6 +10,7 @@ import com.nimbusds.jose.jwk.RSAKey;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
 import dev.inlay.identity.KeyAlgorithm;
 import dev.inlay.identity.Pem;
+import dev.inlay.identity.internal.Keys;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.interfaces.RSAPublicKey;
@@ -61,8 +62,7 @@ record JwtKeys(JWSAlgorithm algorithm, String keyId) {
             JWK key = selectKey(published);
             PrivateKey privateKey = Pem.privateKey(bundle.part(Part.JWT_KEY).orElse(""));
             JwtSigner signer = new JwtSigner(privateKey, algorithm, key.getKeyID());
-            if (!(key instanceof AsymmetricJWK publicKey)
-                    || !IssuerCredentials.isKeyPair(publicKey.toPublicKey(), privateKey)) {
+            if (!(key instanceof AsymmetricJWK publicKey) || !Keys.isKeyPair(publicKey.toPublicKey(), privateKey)) {
                 throw new IllegalArgumentException(
                         "JWKS doesn't contain the public key of the JWT signing key (expected:"
                                 + " both parts of one pair, or neither, to have them made)");

@@ -2,6 +2,7 @@ package dev.inlay.cluster.internal;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.identity.internal.FullHandshakeTrust;
+import dev.inlay.identity.internal.Keys;
 import dev.inlay.identity.internal.TlsContexts;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -104,12 +105,24 @@ record SuppliedTls(
                     e);
         }
         X509ExtendedKeyManager own = Objects.requireNonNull(keys);
+        if (!hasMatchingKeys(own)) {
+            throw new IllegalStateException(name + " has a private key that does not belong to its certificate, so no"
+                    + " handshake would succeed (cure: use the key with which the certificate was requested)");
+        }
         FullHandshakeTrust members = new FullHandshakeTrust(trust);
         return new Contexts(
                 TlsContexts.forGrpc(
                         SslContextBuilder.forClient().keyManager(own).trustManager(members)),
                 TlsContexts.forGrpc(
                         SslContextBuilder.forServer(own).trustManager(members).clientAuth(ClientAuth.REQUIRE)));
+    }
+
+    private static boolean hasMatchingKeys(X509ExtendedKeyManager keys) {
+        return KEY_TYPES.stream()
+                .map(type -> keys.chooseEngineServerAlias(type, null, null))
+                .filter(Objects::nonNull)
+                .allMatch(alias ->
+                        Keys.isKeyPair(keys.getCertificateChain(alias)[0].getPublicKey(), keys.getPrivateKey(alias)));
     }
 
     private static boolean hasPublicAuthorities(Set<X509Certificate> trusted) {

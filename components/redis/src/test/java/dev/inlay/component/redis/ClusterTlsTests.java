@@ -348,6 +348,7 @@ class ClusterTlsTests {
         TestKeys keys = TestKeys.of(TestKeys.authority());
         Map.of(
                         "has no private key", keys.withoutKey(),
+                        "has a private key that does not belong", TestKeys.withAnotherKey(TestKeys.authority()),
                         "has no trust store of its own", keys.trustingTheJdk(),
                         "does not trust its own certificate as that of a client",
                                 keys.trusting(TestKeys.authority().chain()),

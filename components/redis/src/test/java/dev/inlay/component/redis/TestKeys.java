@@ -79,7 +79,15 @@ final class TestKeys implements ClusterKeys {
     }
 
     private static TestKeys of(Holder authority, ASN1ObjectIdentifier extension, ASN1Encodable value) {
-        Holder own = issue(authority, extension, value);
+        return of(authority, issue(authority, extension, value));
+    }
+
+    static TestKeys withAnotherKey(Holder authority) {
+        Holder own = issue(authority, Extension.basicConstraints, new BasicConstraints(false));
+        return of(authority, new Holder(KeyAlgorithm.ECDSA.generate().getPrivate(), own.chain));
+    }
+
+    private static TestKeys of(Holder authority, Holder own) {
         return unchecked(() -> {
             KeyStore store = emptyStore();
             store.setKeyEntry("own", own.key, PASSWORD, own.chain.toArray(X509Certificate[]::new));

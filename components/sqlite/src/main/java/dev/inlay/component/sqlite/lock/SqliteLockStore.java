@@ -47,7 +47,7 @@ final class SqliteLockStore implements LockStore {
         return database.open("locks", connection -> {
             file.migrate(connection, "metadata", "lock-migrations", STEPS);
             LOG.warn(
-                    "Lock store {} is the file {}: its locks exclude only processes on this machine that use this file. For instances on"
+                    "Lock store {} is the {}: its locks exclude only processes on this machine that use this file. For instances on"
                             + " several machines or in containers, configure {} with the type lock.redis or lock.postgresql",
                     name,
                     address(),

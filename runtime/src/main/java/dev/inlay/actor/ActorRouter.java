@@ -23,6 +23,7 @@ import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -205,11 +206,20 @@ final class ActorRouter implements IncomingActorCalls {
         return error instanceof InlayException known && known.code() == ActorError.ACTIVATION_LOST;
     }
 
-    /** Repeats calls that have certainly not reached an actor, as soon as actors have other locations. */
+    /** Repeats calls that have certainly not reached an actor, as soon as actors have other locations, and until a dead host is replaced. */
     private Flux<Boolean> builtInRetries(Flux<Retry.RetrySignal> failures) {
-        return failures.concatMap(failure -> failure.totalRetries() < MAX_RETRIES && hasNotArrived(failure.failure())
-                ? nextAttempt().thenReturn(true)
-                : Mono.error(failure.failure()));
+        AtomicLong firstFailure = new AtomicLong();
+        return failures.concatMap(failure -> {
+            if (failure.totalRetries() == 0) {
+                firstFailure.set(time.nanoTime());
+            }
+            boolean isWorthRetry = failure.totalRetries() < MAX_RETRIES
+                    || (failure.failure() instanceof PeerException
+                            && time.since(firstFailure.get()).compareTo(placement.takeoverTime()) < 0);
+            return isWorthRetry && hasNotArrived(failure.failure())
+                    ? nextAttempt().thenReturn(true)
+                    : Mono.error(failure.failure());
+        });
     }
 
     private Mono<Void> nextAttempt() {

@@ -2,6 +2,7 @@ package dev.inlay.placement;
 
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.internal.MemberPlacement;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -156,6 +157,11 @@ final class ListPlacement implements MemberPlacement {
     @Override
     public int epoch() {
         return directory.epoch();
+    }
+
+    @Override
+    public Duration takeoverTime() {
+        return member.takeoverTime();
     }
 
     @Override

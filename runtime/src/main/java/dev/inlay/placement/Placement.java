@@ -2,6 +2,7 @@ package dev.inlay.placement;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.peer.PeerAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,11 @@ public interface Placement {
 
     /** A number that changes before actors are deactivated because they may have moved. */
     int epoch();
+
+    /** How long the actors of an instance that has died may keep their location; zero if that is not known. */
+    default Duration takeoverTime() {
+        return Duration.ZERO;
+    }
 
     /** Whether other instances can host actors, too. */
     default boolean isShared() {

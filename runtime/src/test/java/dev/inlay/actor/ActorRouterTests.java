@@ -11,13 +11,19 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.peer.ActorReminder;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.PeerException;
+import dev.inlay.peer.PeerFailures;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.telemetry.ActorListener;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import java.net.ConnectException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -51,6 +57,46 @@ class ActorRouterTests {
                 () -> false,
                 time);
         return router.remind(new ActorKey("Cart", "42"), ActorTrigger.reminder("expire", JobData.NONE));
+    }
+
+    /** Refuses connections. */
+    private record DeadInstance(PeerException refusal) implements OutgoingActorCalls {
+
+        @Override
+        public Mono<InvokeResponse> invoke(
+                PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+            return Mono.error(refusal);
+        }
+
+        @Override
+        public Mono<Void> remind(PeerAddress address, String appId, ActorReminder reminder) {
+            return Mono.error(refusal);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5", "9, 9"})
+    void aCallOfADeadHostIsRetriedFiveTimesOrUntilItsActorsAreTakenOver(int takeoverSeconds, int retrySeconds) {
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        SimulatedPlacement placement = new SimulatedPlacement(-1);
+        placement.takeoverTime = Duration.ofSeconds(takeoverSeconds);
+        ActorRouter router = new ActorRouter(
+                placement,
+                new ActiveActors(name -> null, ActorListener.NONE, time),
+                new DeadInstance(PeerFailures.connectionRefused()),
+                ResiliencyPolicies.none(),
+                Telemetry.none(),
+                () -> false,
+                TimeSource.of(clock));
+
+        CompletableFuture<InvokeResponse> call = router.call(
+                        new ActorKey("Cart", "42"), new InvokeRequest("", "PUT", "add"))
+                .toFuture();
+
+        clock.advanceTimeBy(Duration.ofSeconds(retrySeconds).minusMillis(1));
+        assertThat(call).isNotDone();
+        clock.advanceTimeBy(Duration.ofMillis(1));
+        assertThat(call).isCompletedExceptionally();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.inlay.actor;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.ActorLocation;
 import dev.inlay.placement.Placement;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,8 +24,15 @@ final class SimulatedPlacement implements Placement {
     private int epoch;
     private boolean isMoving;
 
+    Duration takeoverTime = Duration.ZERO;
+
     SimulatedPlacement(int self) {
         this.self = self;
+    }
+
+    @Override
+    public Duration takeoverTime() {
+        return takeoverTime;
     }
 
     /** The instance that hosts an actor by a table. */

@@ -21,7 +21,11 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
+    /** From the end of a lease until the eviction, and until the others have read of it, with a reserve. */
+    private static final Duration EVICTION_DELAY = Duration.ofSeconds(4);
+
     private final AppIdentity app;
+    private final Duration lease;
     private final Membership membership;
     private final MemberPlacement placement;
     private final MemberResolver resolver;
@@ -38,6 +42,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
      */
     ClusterMember(String id, AppIdentity app, Mono<Void> joined, Duration lease, int pointsPerHost, TimeSource time) {
         this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
+        this.lease = lease;
         this.list = MemberList.empty(id);
         this.membership = new Membership(id, this, lease, time);
         this.placement = Placements.ofMembers(this, pointsPerHost);
@@ -83,6 +88,11 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     @Override
     public boolean hasLease() {
         return membership.hasLease();
+    }
+
+    @Override
+    public Duration takeoverTime() {
+        return lease.plus(EVICTION_DELAY);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.inlay.placement.internal;
 
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.Placement;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ public interface MemberPlacement extends Placement {
 
         /** Whether no other instance can have evicted this one. Asked for each call of an actor. */
         boolean hasLease();
+
+        /** As {@link Placement#takeoverTime}. */
+        Duration takeoverTime();
 
         /** Publishes the address and the types. Completes when all members know them, or when that takes too long. */
         Mono<Void> announce();

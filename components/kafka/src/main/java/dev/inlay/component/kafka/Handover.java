@@ -1,8 +1,6 @@
 package dev.inlay.component.kafka;
 
-import java.time.Duration;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import reactor.core.publisher.Operators;
@@ -14,25 +12,20 @@ import reactor.util.context.Context;
 final class Handover<T> {
 
     private final Scheduler scheduler;
-    private final Duration delay;
     private final Consumer<T> receiver;
     private final Queue<T> items = Queues.<T>unboundedMultiproducer().get();
     private final AtomicInteger turns = new AtomicInteger();
 
-    /**
-     * @param delay how long the first item waits for others
-     * @param receiver gets one item at a time
-     */
-    Handover(Scheduler scheduler, Duration delay, Consumer<T> receiver) {
+    /** @param receiver gets one item at a time */
+    Handover(Scheduler scheduler, Consumer<T> receiver) {
         this.scheduler = scheduler;
-        this.delay = delay;
         this.receiver = receiver;
     }
 
     void add(T item) {
         items.add(item);
         if (turns.getAndIncrement() == 0) {
-            scheduler.schedule(this::pass, delay.toNanos(), TimeUnit.NANOSECONDS);
+            scheduler.schedule(this::pass);
         }
     }
 

@@ -32,7 +32,7 @@ import reactor.core.scheduler.Schedulers;
 final class KafkaPublisher {
 
     /** Messages of the same moment go to the broker in one request, whose cost hardly depends on their number. */
-    private static final Duration GATHERING = Duration.ofNanos(200_000);
+    private static final Duration GATHERING = Duration.ofNanos(300_000);
 
     private final Producer<byte[], byte[]> producer;
     private final RecordFormat format;
@@ -41,10 +41,10 @@ final class KafkaPublisher {
     private final Backlog unconfirmed = new Backlog("the Kafka producer", QueueLimit.STANDARD);
 
     private final Scheduler thread = BlockingThreads.create(1, "inlay-kafka-publisher");
-    private final Handover<Outgoing> outgoing = new Handover<>(thread, GATHERING, this::accept);
+    private final Gathering<Outgoing> outgoing = new Gathering<>(thread, GATHERING, this::accept);
 
     /** Callers must not hold up the client's only network thread. */
-    private final Handover<Runnable> results = new Handover<>(DetachedScheduler.INSTANCE, Duration.ZERO, Runnable::run);
+    private final Handover<Runnable> results = new Handover<>(DetachedScheduler.INSTANCE, Runnable::run);
 
     /** Used on the thread only, as the next. */
     private final Set<String> knownTopics = new HashSet<>();
@@ -137,6 +137,7 @@ final class KafkaPublisher {
     }
 
     private void end(Outgoing message, @Nullable Throwable failure) {
+        outgoing.done();
         unconfirmed.remove(message.message().data().length);
         results.add(() -> {
             if (failure == null) {

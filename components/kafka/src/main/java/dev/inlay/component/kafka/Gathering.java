@@ -3,6 +3,7 @@ package dev.inlay.component.kafka;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import reactor.core.Disposable;
@@ -38,15 +39,20 @@ final class Gathering<T> {
 
     /** Must be followed by one call of {@link #done}, unless it throws. */
     synchronized void add(T item) {
-        int size = group.size() + 1;
-        if (size == expected) {
-            thread.schedule(this::pass);
-            timer.dispose();
-        } else if (size == 1) {
-            timer = thread.schedule(this::pass, limit.toNanos(), TimeUnit.NANOSECONDS);
-        }
         group.add(item);
         inProgress++;
+        try {
+            if (group.size() == expected) {
+                thread.schedule(this::pass);
+                timer.dispose();
+            } else if (group.size() == 1) {
+                timer = thread.schedule(this::pass, limit.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (RejectedExecutionException closed) {
+            group.remove(group.size() - 1);
+            inProgress--;
+            throw closed;
+        }
     }
 
     synchronized void done() {

@@ -5,7 +5,7 @@ import dev.inlay.api.ApiBackend;
 import dev.inlay.api.Shutdown;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
-import dev.inlay.cluster.internal.ClusterStatus;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.invoke.InvokeClient;

@@ -4,7 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppOptions;
 import dev.inlay.app.InitEndpoint;
 import dev.inlay.block.BuildingBlock;
-import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;

@@ -1,7 +1,7 @@
 package dev.inlay;
 
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.internal.ApplicationJobs;
-import dev.inlay.cluster.internal.ClusterSettings;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentRegistry;

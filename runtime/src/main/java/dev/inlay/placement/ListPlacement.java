@@ -1,7 +1,6 @@
 package dev.inlay.placement;
 
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.placement.internal.MemberPlacement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

@@ -4,7 +4,6 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
-import dev.inlay.placement.internal.MemberPlacement;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

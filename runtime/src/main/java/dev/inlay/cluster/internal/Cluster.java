@@ -1,5 +1,7 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.message.RandomIds;

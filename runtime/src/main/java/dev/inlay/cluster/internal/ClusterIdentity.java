@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterKeys;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.identity.IdentityTls;
 import dev.inlay.identity.SpiffeId;

@@ -1,11 +1,12 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.MemberPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.Placements;
-import dev.inlay.placement.internal.MemberPlacement;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
@@ -81,6 +82,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                 hasLease(),
                 list.members().values().stream()
                         .map(MemberList.Entry::description)
+                        .map(member -> new ClusterStatus.Member(
+                                member.app(), member.address(), member.isServing(), member.actorTypes()))
                         .toList(),
                 failure == null ? conflict : failure);
     }

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param isServing whether it accepts calls of its app id
  * @param actorTypes those that it hosts
  */
-public record MemberDescription(
-        AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {
+record MemberDescription(AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {
 
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
@@ -55,10 +54,5 @@ public record MemberDescription(
                     types.stream().map(String::valueOf).collect(Collectors.toUnmodifiableSet()));
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
-    }
-
-    @Override
-    public String toString() {
-        return app.appId() + (address == null ? "" : " at " + address);
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterKeys;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.internal.ContextCredentials;

@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterKeys;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.identity.internal.FullHandshakeTrust;
 import dev.inlay.identity.internal.Keys;

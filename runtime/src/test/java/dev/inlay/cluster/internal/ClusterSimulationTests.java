@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.ActorLocation;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.app.AppHealth;
-import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;

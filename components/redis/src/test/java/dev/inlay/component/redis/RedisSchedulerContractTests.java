@@ -3,7 +3,7 @@ package dev.inlay.component.redis;
 import static dev.inlay.testkit.component.Calls.result;
 
 import dev.inlay.app.JobMessages;
-import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.job.internal.cluster.ClusterJobScheduler;
 import dev.inlay.job.internal.store.JobStore;

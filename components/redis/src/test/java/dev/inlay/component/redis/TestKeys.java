@@ -1,6 +1,6 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.cluster.internal.ClusterKeys;
+import dev.inlay.cluster.ClusterKeys;
 import dev.inlay.identity.KeyAlgorithm;
 import dev.inlay.identity.Pem;
 import dev.inlay.identity.internal.TlsContexts;

@@ -12,7 +12,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
-import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.job.RawJobClient;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.scheduler.Job;

@@ -1,6 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.cluster.internal.ClusterKeys;
+import dev.inlay.cluster.ClusterKeys;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;

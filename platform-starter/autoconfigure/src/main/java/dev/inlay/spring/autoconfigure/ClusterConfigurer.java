@@ -2,7 +2,7 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
-import dev.inlay.cluster.internal.ClusterSettings;
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;

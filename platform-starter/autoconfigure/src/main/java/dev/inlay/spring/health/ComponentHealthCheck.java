@@ -2,7 +2,7 @@ package dev.inlay.spring.health;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.cluster.internal.ClusterStatus;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.component.ComponentStatus.State;
 import dev.inlay.error.InlayException;

@@ -5,7 +5,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.cluster.internal.ClusterStatus;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.ComponentStatus;
 import dev.inlay.spring.health.ComponentHealth;
 import dev.inlay.spring.health.ComponentHealthCheck;

@@ -3,8 +3,7 @@ package dev.inlay.spring.internal.actuator;
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorRuntimeStatus;
 import dev.inlay.actor.RawActorClient;
-import dev.inlay.cluster.internal.ClusterStatus;
-import dev.inlay.cluster.internal.MemberDescription;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.error.InlayException;
 import dev.inlay.job.RawJobClient;
 import dev.inlay.job.internal.DeclaredJobs;
@@ -86,10 +85,11 @@ public final class InlayEndpoint {
 
     private Fields members(ClusterStatus cluster) {
         PeerAddress own = runtime.internalAddress();
-        Predicate<MemberDescription> isSelf = member -> own != null && own.equals(member.address());
-        List<MemberDescription> members = cluster.members().stream()
-                .sorted(Comparator.comparing((MemberDescription member) -> !isSelf.test(member))
-                        .thenComparing(MemberDescription::toString))
+        Predicate<ClusterStatus.Member> isSelf = member -> own != null && own.equals(member.address());
+        List<ClusterStatus.Member> members = cluster.members().stream()
+                .sorted(Comparator.comparing((ClusterStatus.Member member) -> !isSelf.test(member))
+                        .thenComparing(member -> member.app().appId())
+                        .thenComparing(member -> String.valueOf(member.address())))
                 .toList();
         return section(members, member -> member(
                                 member.app().appId(),

@@ -1,7 +1,7 @@
-package dev.inlay.placement.internal;
+package dev.inlay.placement;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.placement.Placement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Placement by a versioned list of members, of which every instance computes the same tables. */
+@InternalApi
 public interface MemberPlacement extends Placement {
 
     /** What placement needs of the membership of this instance. */

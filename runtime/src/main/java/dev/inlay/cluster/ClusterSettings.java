@@ -1,5 +1,6 @@
-package dev.inlay.cluster.internal;
+package dev.inlay.cluster;
 
+import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentManifest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lease how long the others wait for an instance that has become silent
  * @param keys the instance's own keys; null for keys from the database
  */
+@InternalApi
 public record ClusterSettings(
         ComponentManifest store, Duration lease, @Nullable ClusterKeys keys) {
 

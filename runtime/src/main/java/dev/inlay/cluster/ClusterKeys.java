@@ -1,9 +1,11 @@
-package dev.inlay.cluster.internal;
+package dev.inlay.cluster;
 
+import dev.inlay.annotation.InternalApi;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 
 /** Keys and trusted certificates that the application supplies, as from an SSL bundle. Asked for each connection, so they can be rotated. */
+@InternalApi
 public interface ClusterKeys {
 
     KeyManager[] keyManagers();

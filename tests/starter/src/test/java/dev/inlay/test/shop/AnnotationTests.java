@@ -132,7 +132,7 @@ class AnnotationTests {
                 .filteredOn(name -> name.startsWith("dev.inlay."))
                 .filteredOn(
                         name -> !name.matches(
-                                ".*Inlay(Api|Endpoint|Health|Kubernetes|Management|Serving|Shutdown|WebServer)AutoConfiguration"))
+                                ".*Inlay(Api|Endpoint|Health|Kubernetes|LostConnection|Management|Serving|Shutdown|WebServer)AutoConfiguration"))
                 .isNotEmpty()
                 .isSubsetOf(
                         ImportCandidates.load(AutoConfigureInlay.class, classes).getCandidates());

@@ -205,13 +205,22 @@ final class Membership {
         isWanted = false;
         lastRound = time.nanoTime();
         inRound(() -> {
-            String description = participant.describe().toJson();
-            if (description.equals(stored)) {
-                renew(members);
+            if (failure == null) {
+                write(members);
             } else {
-                put(members, description);
+                // If only the replies are lost, renewals would keep a member in the list that cannot run its actors.
+                call(members.list(), answered -> write(members));
             }
         });
+    }
+
+    private void write(MemberStore members) {
+        String description = participant.describe().toJson();
+        if (description.equals(stored)) {
+            renew(members);
+        } else {
+            put(members, description);
+        }
     }
 
     private void put(MemberStore members, String description) {

@@ -64,6 +64,16 @@ class ClusterSimulationTests {
     }
 
     @Test
+    void anInstanceWhoseStatementsArriveWithoutRepliesIsEvicted() {
+        startSettled(3);
+
+        any().connection.loseReplies();
+        run(ofSeconds(7));
+
+        assertThat(database.size()).isEqualTo(2);
+    }
+
+    @Test
     void aRollingRestartSendsNoCallToAClosedPortAndEvictsNobody() {
         startSettled(3);
         for (int i = 0; i < 30; i++) {

@@ -54,6 +54,7 @@ final class SimulatedDatabase {
         private final SimulatedClock.Process process;
         private long cutUntil;
         private long unreliableUntil;
+        private boolean losesReplies;
 
         Connection(SimulatedClock.Process process) {
             this.process = process;
@@ -61,6 +62,10 @@ final class SimulatedDatabase {
 
         void cut(Duration duration) {
             cutUntil = clock.nanos() + duration.toNanos();
+        }
+
+        void loseReplies() {
+            losesReplies = true;
         }
 
         /** Half of the messages take up to eight seconds. */
@@ -76,7 +81,9 @@ final class SimulatedDatabase {
                 }
                 statements++;
                 T result = statement.get();
-                transmit(() -> process.schedule(() -> sink.success(result)));
+                if (!losesReplies) {
+                    transmit(() -> process.schedule(() -> sink.success(result)));
+                }
             }));
         }
 

@@ -27,6 +27,14 @@ final class Connector implements ConnectionFactory {
     /** The time after which the next host is tried as well: one that is switched off refuses nothing. */
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
+    /**
+     * The time after which a silent host is tried again as well. The driver can miss that a connection is closed right after it was
+     * accepted, as by a proxy whose server is down, and such attempts would occupy the whole pool until their timeout.
+     */
+    private static final Duration SILENCE = Duration.ofSeconds(3);
+
+    private static final int ATTEMPTS_PER_HOST = 3;
+
     private static volatile boolean isNettyLoaded;
 
     private final List<Host> hosts;
@@ -92,7 +100,7 @@ final class Connector implements ConnectionFactory {
     private Flux<PostgresqlConnection> attempts(List<Host> order, List<DatabaseException> failures) {
         Host host = order.get(0);
         Sinks.Empty<Void> failed = Sinks.empty();
-        Mono<PostgresqlConnection> attempt = open(host)
+        Mono<PostgresqlConnection> attempt = openDespiteSilence(host)
                 .timeout(timeout, time.scheduler())
                 .doOnNext(opened -> first = hosts.indexOf(host))
                 .onErrorResume(error -> {
@@ -106,6 +114,15 @@ final class Connector implements ConnectionFactory {
         return attempt.mergeWith(failed.asMono()
                 .timeout(HEAD_START, Mono.empty(), time.scheduler())
                 .thenMany(Flux.defer(() -> attempts(order.subList(1, order.size()), failures))));
+    }
+
+    /** The first attempt that ends decides. */
+    private Mono<PostgresqlConnection> openDespiteSilence(Host host) {
+        return Flux.interval(SILENCE, time.scheduler())
+                .take(ATTEMPTS_PER_HOST - 1)
+                .startWith(0L)
+                .flatMap(turn -> open(host))
+                .next();
     }
 
     private Mono<PostgresqlConnection> open(Host host) {

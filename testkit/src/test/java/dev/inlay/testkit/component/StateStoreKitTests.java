@@ -13,6 +13,7 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.testkit.state.StateStoreKit;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /** The kit for state stores accepts a store that checks values and names what is wrong with a broken one. */
 class StateStoreKitTests {
@@ -74,7 +74,8 @@ class StateStoreKitTests {
                     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
                         return Mono.defer(() -> {
                             check(expected);
-                            return transact(operations).subscribeOn(Schedulers.single());
+                            // Without a gap, a busy machine may run each write before the next check.
+                            return transact(operations).delaySubscription(Duration.ofMillis(5));
                         });
                     }
                 })

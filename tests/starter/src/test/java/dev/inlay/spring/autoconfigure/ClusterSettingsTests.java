@@ -171,7 +171,7 @@ class ClusterSettingsTests {
                 "inlay.cluster.store=redis | has no Redis. Set spring.data.redis.host",
                 "inlay.cluster.ssl-bundle=peers | no SSL bundle with this name",
                 "inlay.state.path=shop.db | inlay.state.path keeps the state of actors in a local file",
-                "inlay.components.statestore.type=state.in-memory | 'statestore', is a state.in-memory"
+                "inlay.components.statestore.type=state.in-memory | actors, 'statestore', is a state.in-memory"
             })
     void aSettingThatCannotWorkFailsTheStartWithItsCure(String property, String message) {
         assertRefused(application(POSTGRES).withPropertyValues(property), message);

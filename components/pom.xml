@@ -20,6 +20,13 @@
     <module>kafka</module>
     <module>rabbitmq</module>
     <module>postgres</module>
+    <module>crypto</module>
+    <module>mongodb</module>
+    <module>mqtt</module>
+    <module>mysql</module>
+    <module>s3</module>
+    <module>smtp</module>
+    <module>vault</module>
     <module>mdns</module>
     <module>middleware</module>
     <module>kubernetes</module>

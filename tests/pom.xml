@@ -56,6 +56,7 @@
       <id>brokers</id>
       <modules>
         <module>brokers</module>
+        <module>services</module>
         <module>outbox</module>
       </modules>
     </profile>

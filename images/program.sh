@@ -34,6 +34,7 @@ if [ -f "$classes" ]; then
   program=/opt/inlay/$(basename "$jar")
   mkdir -p /opt/inlay
   cp -r "$(dirname "$jar")/bin" "$jar" /opt/inlay/
+  [ ! -d "$(dirname "$jar")/modules" ] || cp -r "$(dirname "$jar")/modules" /opt/inlay/
   native_libraries "$jar" /opt/inlay/lib
   touch -d @0 "$program"
   ln -s /opt/inlay/bin/* /

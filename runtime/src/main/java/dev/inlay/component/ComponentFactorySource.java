@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,4 +23,12 @@ public interface ComponentFactorySource {
      * @return null if it cannot support the type
      */
     @Nullable String requirement(String type);
+
+    /**
+     * The types that this source knows in advance. Error messages name them, and no source that takes every type is asked for
+     * them first.
+     */
+    default Set<String> types() {
+        return Set.of();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.component;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,8 +74,12 @@ final class FactoryCatalog {
     }
 
     private @Nullable ComponentFactory findInSources(String type, String version) {
-        for (ServiceLoader.Provider<ComponentFactorySource> source : sources) {
-            ComponentFactory factory = source.get().find(type);
+        List<ComponentFactorySource> knowingFirst = sources.stream()
+                .map(ServiceLoader.Provider::get)
+                .sorted(Comparator.comparing(source -> !source.types().contains(lower(type))))
+                .toList();
+        for (ComponentFactorySource source : knowingFirst) {
+            ComponentFactory factory = source.find(type);
             if (factory != null && factory.versions().contains(canonical(version))) {
                 return factory;
             }
@@ -130,9 +135,11 @@ final class FactoryCatalog {
     }
 
     private Stream<String> types() {
-        return byTypeAndVersion.values().stream()
-                .map(versions -> versions.values().iterator().next().type())
-                .filter(Objects::nonNull);
+        return Stream.concat(
+                byTypeAndVersion.values().stream()
+                        .map(versions -> versions.values().iterator().next().type())
+                        .filter(Objects::nonNull),
+                sources.stream().flatMap(source -> source.get().types().stream()));
     }
 
     private static String oneOf(Iterable<String> names) {

@@ -3,6 +3,7 @@ package dev.inlay.component.pluggable;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
+import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,12 @@ public final class PluggableComponentSource implements ComponentFactorySource {
     public @Nullable ComponentFactory find(String type) {
         PluggableType pluggable = PluggableType.of(type);
         return pluggable != null && folder.exists() ? new PluggableComponentFactory(pluggable, folder) : null;
+    }
+
+    /** Whether the socket of a pluggable component of this type is there. */
+    public boolean hasSocket(String type) {
+        PluggableType pluggable = PluggableType.of(type);
+        return pluggable != null && Files.exists(folder.socket(pluggable.name()));
     }
 
     @Override

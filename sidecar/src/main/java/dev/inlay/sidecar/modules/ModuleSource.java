@@ -1,0 +1,47 @@
+package dev.inlay.sidecar.modules;
+
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.ComponentFactorySource;
+import dev.inlay.component.pluggable.PluggableComponentSource;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the components of {@link ModuleFolder}, and opens it only for a type that is known to be there. */
+public final class ModuleSource implements ComponentFactorySource {
+
+    private static final Set<String> TYPES = Set.of(
+            "bindings.aws.s3",
+            "bindings.mqtt",
+            "bindings.mqtt3",
+            "bindings.smtp",
+            "crypto.dapr.jwks",
+            "crypto.dapr.localstorage",
+            "pubsub.mqtt",
+            "pubsub.mqtt3",
+            "secretstores.hashicorp.vault",
+            "state.mongodb",
+            "state.mysql");
+
+    @Override
+    public @Nullable ComponentFactory find(String type) {
+        // Who has written a pluggable component of such a type keeps it.
+        return has(type) && !new PluggableComponentSource().hasSocket(type) ? ModuleFolder.find(type.strip()) : null;
+    }
+
+    @Override
+    public @Nullable String requirement(String type) {
+        return has(type)
+                ? "the folder " + ModuleFolder.PATH + ", which the build makes beside the sidecar's jar"
+                : null;
+    }
+
+    @Override
+    public Set<String> types() {
+        return TYPES;
+    }
+
+    private static boolean has(String type) {
+        return TYPES.contains(type.strip().toLowerCase(Locale.ROOT));
+    }
+}

@@ -92,16 +92,23 @@ class DeployedLibrariesTests {
                         "inlay-spring-boot-test",
                         "inlay-sqlite-driver",
                         "inlay-components",
+                        "inlay-component-crypto",
                         "inlay-component-kafka",
                         "inlay-component-kubernetes",
                         "inlay-component-local",
                         "inlay-component-mdns",
                         "inlay-component-middleware",
+                        "inlay-component-mongodb",
+                        "inlay-component-mqtt",
+                        "inlay-component-mysql",
                         "inlay-component-pluggable",
                         "inlay-component-postgres",
                         "inlay-component-rabbitmq",
                         "inlay-component-redis",
-                        "inlay-component-sqlite");
+                        "inlay-component-s3",
+                        "inlay-component-smtp",
+                        "inlay-component-sqlite",
+                        "inlay-component-vault");
     }
 
     @Test

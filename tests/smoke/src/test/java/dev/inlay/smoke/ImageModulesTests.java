@@ -19,7 +19,11 @@ class ImageModulesTests {
 
     @Test
     void imagesHaveTheModulesOfTheSidecar() throws IOException {
-        assertThatImagesHaveModulesOf(BuildArtifacts.sidecarJar().toString());
+        Path jar = BuildArtifacts.sidecarJar();
+        try (Stream<Path> modules = Files.list(jar.resolveSibling("modules"))) {
+            assertThatImagesHaveModulesOf(
+                    Stream.concat(Stream.of(jar), modules).map(Path::toString).toArray(String[]::new));
+        }
     }
 
     @Test

@@ -9,6 +9,8 @@ import com.example.ledger.RunningLedger.Driver;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.StateError;
+import dev.inlay.lock.HeldLock;
+import dev.inlay.lock.LockClient;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.StateClient;
 import dev.inlay.state.StateEntry;
@@ -73,6 +75,8 @@ class TransactionalStateTests {
                                 name.toLowerCase(Locale.ROOT),
                                 driver,
                                 version,
+                                "--inlay.components.lockstore.type=lock.postgresql",
+                                "--inlay.components.lockstore.init-timeout=60s",
                                 "--inlay.components.archive.type=state.postgresql",
                                 "--inlay.components.archive.init-timeout=60s",
                                 "--inlay.components.archive.version=v2",
@@ -313,6 +317,19 @@ class TransactionalStateTests {
                                 + " from state where key like 'ledger||Counter||1||%'",
                         String.class))
                 .contains("2");
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("ledgers")
+    void a_lock_outlasts_the_rollback_of_the_transaction_that_acquired_it(RunningLedger ledger) {
+        LockClient locks = ledger.bean(LockClient.class);
+        CompletableFuture<HeldLock> held = new CompletableFuture<>();
+
+        rollBack(ledger, locks.tryLock("report").doOnNext(held::complete));
+
+        assertThat(locks.tryLock("report").block(LIMIT)).isNull();
+        assertThat(held).isCompleted();
+        assertThat(held.join().release().block(LIMIT)).isTrue();
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class Cluster {
         return member.nameResolver();
     }
 
-    /** Sets who is told of the address of a member that has left or was evicted. */
+    /** Sets the listener for the addresses of members that have left or were evicted. */
     public void onGone(Consumer<PeerAddress> listener) {
         member.onGone(listener);
     }

@@ -58,7 +58,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         return resolver;
     }
 
-    /** Sets who is told of an address that no member has any more. */
+    /** Sets the listener for addresses that no member has any more. */
     void onGone(Consumer<PeerAddress> listener) {
         goneListener = listener;
     }

@@ -5,11 +5,12 @@ import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 
 /** Finds instances in the member list. While the database is unavailable, the last list applies. Thread-safe. */
@@ -39,22 +40,16 @@ final class MemberResolver implements NameResolver {
     }
 
     void follow(MemberList list) {
-        Map<AppIdentity, List<PeerAddress>> next = new HashMap<>();
-        list.members().values().stream()
+        instances = list.members().values().stream()
                 .map(MemberList.Entry::description)
                 .filter(MemberDescription::isServing)
-                .collect(Collectors.groupingBy(MemberDescription::app))
-                .forEach((app, members) -> next.put(
-                        app,
-                        members.stream()
-                                .<PeerAddress>mapMulti((member, addresses) -> {
-                                    if (member.address() != null) {
-                                        addresses.accept(member.address());
-                                    }
-                                })
-                                .distinct()
-                                .toList()));
-        instances = next;
+                .collect(Collectors.groupingBy(
+                        MemberDescription::app,
+                        Collectors.collectingAndThen(
+                                Collectors.flatMapping(
+                                        member -> Stream.ofNullable(member.address()),
+                                        Collectors.toCollection(LinkedHashSet::new)),
+                                List::copyOf)));
     }
 
     @Override
@@ -77,7 +72,7 @@ final class MemberResolver implements NameResolver {
     @Override
     public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
         return joined.then(Mono.fromSupplier(() -> {
-            AppIdentity app = new AppIdentity(appId, new AppIdentity(appId, namespace).namespaceOrDefault());
+            AppIdentity app = new AppIdentity(appId, namespace.isEmpty() ? AppIdentity.DEFAULT_NAMESPACE : namespace);
             List<PeerAddress> all = instances.getOrDefault(app, List.of());
             if (all.isEmpty()) {
                 membership.refresh();

@@ -3,7 +3,6 @@ package dev.inlay.job.internal.delivery;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
-import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.store.JobStore;
@@ -17,13 +16,11 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +50,6 @@ public final class TriggerLoop {
     private static final Duration PARKED_CHECK = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** A claim whose reply was lost can be committed after the search for it. */
-    private static final Duration RECOVERY_INTERVAL = Duration.ofMinutes(1);
-
     private final JobStore store;
     private final JobTimes times;
     private final TriggerListener listener;
@@ -63,6 +57,7 @@ public final class TriggerLoop {
     private final Scheduler.Worker loop;
     private final Dispatcher dispatcher;
     private final SendBudget budget;
+    private final LostClaims lostClaims;
     private final Map<Long, Outbox> outboxes = new HashMap<>();
     private final Set<String> parkedTargets = new LinkedHashSet<>();
     private final Disposable.Swap alarm = Disposables.swap();
@@ -78,32 +73,6 @@ public final class TriggerLoop {
     private boolean isFailing;
     private volatile boolean isStopping;
     private volatile boolean isClosed;
-
-    /** The database may have given triggers to this replica of which it does not know. */
-    private volatile boolean hasLostClaims;
-
-    /** Claimed triggers that the dispatcher does not have, because they are being created or their results are being written. */
-    private final Set<Transit> inTransit = ConcurrentHashMap.newKeySet();
-
-    private long recoveredAt;
-    private boolean isRecovering;
-
-    /** Compared by identity: a trigger can be claimed again before the reply to its last write has arrived. */
-    private static final class Transit {
-        private final Trigger trigger;
-
-        Transit(Trigger trigger) {
-            this.trigger = trigger;
-        }
-    }
-
-    private record Claim(String key, long generation, int triggered, int failures) {
-
-        static Claim of(Trigger trigger) {
-            Progress progress = trigger.progress();
-            return new Claim(trigger.key(), trigger.generation(), progress.triggered(), progress.failures());
-        }
-    }
 
     /**
      * @param claimedBytes the memory for claimed triggers, without their data
@@ -125,6 +94,7 @@ public final class TriggerLoop {
         this.loop = thread.createWorker();
         this.dispatcher = new Dispatcher(claimedBytes, time);
         this.budget = new SendBudget(sentBytes);
+        this.lostClaims = new LostClaims(time);
     }
 
     /** The stream of an application. */
@@ -161,7 +131,7 @@ public final class TriggerLoop {
     public void start() {
         loop.schedule(() -> {
             isRunning = !isStopping;
-            recoveredAt = time.nanoTime();
+            lostClaims.start();
             wakeAt(time.now());
             claimNextParked();
             parkedCheck.update(loop.schedulePeriodically(
@@ -212,18 +182,17 @@ public final class TriggerLoop {
                 return store.create(first, false, data, overwrite)
                         .doOnNext(created -> loop.schedule(() -> wakeAt(due)));
             }
-            Transit transit = new Transit(first);
-            inTransit.add(transit);
+            LostClaims.Transit transit = lostClaims.inTransit(first);
             return store.create(first, true, data, overwrite)
                     .doOnNext(created -> loop.schedule(() -> {
-                        inTransit.remove(transit);
+                        transit.end();
                         if (created) {
                             apply(dispatcher.trigger(List.of(first)));
                         }
                     }))
                     .doOnError(error -> {
-                        inTransit.remove(transit);
-                        checkClaims(error);
+                        transit.end();
+                        lostClaims.check(error);
                     })
                     // The job is claimed even if the caller does not wait.
                     .cache();
@@ -251,13 +220,7 @@ public final class TriggerLoop {
 
     /** Looks for triggers that this replica has claimed without its knowledge, and delivers them. Those in progress are not repeated. */
     public void recoverClaims() {
-        hasLostClaims = true;
-    }
-
-    private void checkClaims(Throwable error) {
-        if (error instanceof StoreException failure && failure.mayBeDone()) {
-            hasLostClaims = true;
-        }
+        lostClaims.suspect();
     }
 
     /** See {@link Dispatcher#share}. */
@@ -356,8 +319,7 @@ public final class TriggerLoop {
     }
 
     private void write(Trigger trigger, Mono<Void> write, Runnable then) {
-        Transit transit = new Transit(trigger);
-        inTransit.add(transit);
+        LostClaims.Transit transit = lostClaims.inTransit(trigger);
         pendingWrites++;
         retry(write)
                 .subscribe(
@@ -365,7 +327,7 @@ public final class TriggerLoop {
                         error -> LOG.error("The result of a trigger could not be stored", error),
                         () -> loop.schedule(() -> {
                             pendingWrites--;
-                            inTransit.remove(transit);
+                            transit.end();
                             then.run();
                             checkIdle();
                         }));
@@ -400,7 +362,7 @@ public final class TriggerLoop {
         }
         isClaiming = true;
         alarmAt = Instant.MAX;
-        if (!isClaimingParked && needsRecovery()) {
+        if (!isClaimingParked && lostClaims.isSearchDue()) {
             recover();
             return;
         }
@@ -408,39 +370,20 @@ public final class TriggerLoop {
                 .subscribe(claimed -> loop.schedule(() -> claimed(claimed)), error -> loop.schedule(() -> fail(error)));
     }
 
-    private boolean needsRecovery() {
-        return hasLostClaims || time.since(recoveredAt).compareTo(RECOVERY_INTERVAL) > 0;
-    }
-
-    /** No other claim is under way. So a trigger of which the database knows, but not this object before or after, has been lost. */
+    /** No other claim is under way. */
     private void recover() {
-        hasLostClaims = false;
-        isRecovering = true;
-        Set<Claim> known = knownClaims();
+        lostClaims.beginSearch(dispatcher.triggers());
         store.claimed()
                 .subscribe(
                         claimed -> loop.schedule(() -> {
-                            known.addAll(knownClaims());
-                            isRecovering = false;
-                            recoveredAt = time.nanoTime();
-                            List<Trigger> lost = claimed.stream()
-                                    .filter(trigger -> !known.contains(Claim.of(trigger)))
-                                    .toList();
-                            claimed(new JobStore.Claimed(lost, time.now()));
+                            claimed(new JobStore.Claimed(
+                                    lostClaims.endSearch(claimed, dispatcher.triggers()), time.now()));
                             claimNextParked();
                         }),
                         error -> loop.schedule(() -> {
-                            isRecovering = false;
-                            hasLostClaims = true;
+                            lostClaims.abortSearch();
                             fail(error);
                         }));
-    }
-
-    private Set<Claim> knownClaims() {
-        Set<Claim> known = new HashSet<>();
-        inTransit.forEach(transit -> known.add(Claim.of(transit.trigger)));
-        dispatcher.triggers().forEach(trigger -> known.add(Claim.of(trigger)));
-        return known;
     }
 
     private void claimed(JobStore.Claimed claimed) {
@@ -455,7 +398,7 @@ public final class TriggerLoop {
     }
 
     private void fail(Throwable error) {
-        checkClaims(error);
+        lostClaims.check(error);
         if (!isFailing) {
             isFailing = true;
             LOG.error(
@@ -502,13 +445,13 @@ public final class TriggerLoop {
     }
 
     private void claimNextParked() {
-        if (isClaimingParked || isRecovering || hasLostClaims || !isRunning || parkedTargets.isEmpty()) {
+        if (isClaimingParked || lostClaims.isUnsettled() || !isRunning || parkedTargets.isEmpty()) {
             return;
         }
         String target = parkedTargets.iterator().next();
         parkedTargets.remove(target);
         isClaimingParked = true;
-        retry(store.claimParked(target, CLAIM_BATCH).doOnError(this::checkClaims))
+        retry(store.claimParked(target, CLAIM_BATCH).doOnError(lostClaims::check))
                 .subscribe(
                         triggers -> loop.schedule(() -> {
                             isClaimingParked = false;

@@ -48,7 +48,7 @@ public final class Membership {
     /**
      * @param id unique among the replicas
      * @param address host and port for applications; empty if it serves only its own process
-     * @param availability is told whether the database is available
+     * @param availability is notified whether the database is available
      * @param replaced is called if another process registers with the same id
      */
     public Membership(

@@ -2,6 +2,7 @@ package dev.inlay;
 
 import dev.inlay.actor.ActorBlock;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.binding.BindingBlock;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
@@ -35,6 +36,7 @@ public final class BuildingBlocks {
                 new InvokeBlock(),
                 new ActorBlock(),
                 new PubsubBlock(),
+                new BindingBlock(),
                 new JobBlock());
     }
 

@@ -5,6 +5,11 @@ import reactor.core.publisher.Mono;
 /** A binding through which an external system calls the application. It consumes nothing before {@link #read} is called. */
 public interface InputBinding extends BindingComponent {
 
+    /** False if the binding turns out to have no events, as a pluggable one may. Constant after {@link #init()}. */
+    default boolean isReadable() {
+        return true;
+    }
+
     /** Whether an event whose handler failed is delivered again. */
     default boolean redelivers() {
         return true;

@@ -6,7 +6,8 @@ public enum BindingError implements ErrorCode {
      * The output binding could not be invoked.
      *
      * <p>{@code operation field is missing from request}: add {@code operation} to the body. {@code couldn't find
-     * output binding}: Inlay does not have bindings yet. Run an application that needs them beside {@code daprd}.
+     * output binding}: check the name, the {@code scopes} and the {@code direction} of the component. {@code does not support
+     * operation}: use one of those that the message lists. Any other text is the failure of the binding itself.
      */
     INVOKE(
             "ERR_INVOKE_OUTPUT_BINDING",

@@ -1,6 +1,7 @@
 package dev.inlay.metadata;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.binding.internal.Directions;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
@@ -104,7 +105,7 @@ public final class DefaultMetadata implements MetadataClient {
             if (ready != null && !(ready instanceof NameResolver)) {
                 ComponentContext context = handle.context();
                 loaded.add(new RuntimeMetadata.LoadedComponent(
-                        context.name(), context.type(), context.version(), ready.capabilities()));
+                        context.name(), context.type(), context.version(), Directions.capabilities(context, ready)));
             }
         }
         return List.copyOf(loaded);

@@ -4,6 +4,7 @@ import dev.inlay.telemetry.ComponentObservation;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Operations on components, with their own meters for each building block. Thread-safe. */
 final class ComponentMeters {
@@ -28,12 +29,14 @@ final class ComponentMeters {
         if (metric.countsFailuresApart()) {
             return recorderWithFailures(metric, prefix, latencyText);
         }
-        String[] names = labels("component", "namespace", metric.operationLabel(), metric.outcomeLabels());
+        boolean hasOperation = !metric.operationLabel().isEmpty();
+        String[] names =
+                labels("component", "namespace", hasOperation ? metric.operationLabel() : null, metric.outcomeLabels());
         Meters.Count count =
                 meters.counter(prefix + "_count", "Operations on components: " + metric.name() + ".", names);
         Meters.Distribution latencies = meters.latency(prefix + "_latencies", latencyText, names);
         return (component, operation, outcome, millis) -> {
-            String[] labels = labels(component, namespace, operation, outcome);
+            String[] labels = labels(component, namespace, hasOperation ? operation : null, outcome);
             count.increment(labels);
             latencies.record(millis, labels);
         };
@@ -60,13 +63,17 @@ final class ComponentMeters {
         };
     }
 
-    private static String[] labels(String component, String namespace, String operation, List<String> outcome) {
-        String[] labels = new String[3 + outcome.size()];
+    private static String[] labels(
+            String component, String namespace, @Nullable String operation, List<String> outcome) {
+        int first = operation == null ? 2 : 3;
+        String[] labels = new String[first + outcome.size()];
         labels[0] = component;
         labels[1] = namespace;
-        labels[2] = operation;
+        if (operation != null) {
+            labels[2] = operation;
+        }
         for (int i = 0; i < outcome.size(); i++) {
-            labels[3 + i] = outcome.get(i);
+            labels[first + i] = outcome.get(i);
         }
         return labels;
     }

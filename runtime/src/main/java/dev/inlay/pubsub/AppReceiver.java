@@ -7,6 +7,7 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.delivery.RejectedEventException;
 import dev.inlay.internal.json.AppJson;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;

@@ -34,7 +34,7 @@ public record ComponentObservation(String block, String timer, Metric metric, St
      * Dapr's metrics of the operations.
      *
      * @param name the middle of their names: {@code dapr_component_<name>_count}
-     * @param operationLabel the label for the operation, as {@code operation} or {@code topic}
+     * @param operationLabel the label for the operation, as {@code operation} or {@code topic}; empty for none
      * @param outcomeLabels the labels for the result, as {@code success}
      * @param countsFailuresApart whether there are two counters, {@code …_success_count} and {@code …_failure_count}, and no label
      *     for the component, as for jobs

@@ -14,7 +14,7 @@ final class GrpcBlocks {
                 new SecretMethods(backend),
                 new InvokeMethods(backend),
                 new PublishMethods(backend),
-                new BindingMethods(),
+                new BindingMethods(backend),
                 new ConfigurationMethods(),
                 new LockMethods(backend),
                 new CryptoMethods(),

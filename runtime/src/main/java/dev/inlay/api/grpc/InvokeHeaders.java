@@ -69,7 +69,7 @@ final class InvokeHeaders {
         return metadata;
     }
 
-    private static void put(Metadata metadata, String name, String value) {
+    static void put(Metadata metadata, String name, String value) {
         if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
             byte[] bytes = decoded(value);
             if (bytes != null) {
@@ -88,7 +88,7 @@ final class InvokeHeaders {
         }
     }
 
-    private static boolean isName(String lower) {
+    static boolean isName(String lower) {
         return !lower.startsWith("grpc-")
                 && !lower.isEmpty()
                 && lower.chars()

@@ -19,7 +19,6 @@ import io.dapr.v1.CommonProtos;
 import io.dapr.v1.CommonProtos.HTTPExtension;
 import io.dapr.v1.CommonProtos.InvokeResponse;
 import io.dapr.v1.DaprInvokeProtos.InvokeServiceRequest;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -27,7 +26,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import java.util.Arrays;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
@@ -50,14 +48,14 @@ final class InvokeMethod implements ServerCallHandler<InvokeServiceRequest, Invo
     @Override
     public ServerCall.Listener<InvokeServiceRequest> startCall(
             ServerCall<InvokeServiceRequest, InvokeResponse> call, Metadata headers) {
-        ResponseHeadersCall responseCall = new ResponseHeadersCall(call);
+        ResponseHeadersCall<InvokeServiceRequest, InvokeResponse> responseCall = new ResponseHeadersCall<>(call);
         MessageHeaders fields = TraceHeaders.withTraceParent(InvokeHeaders.toHeaders(headers, call.getAuthority()));
         return handlers.of((InvokeServiceRequest request) -> invoke(request, fields, responseCall))
                 .startCall(responseCall, headers);
     }
 
     private Mono<InvokeResponse> invoke(
-            InvokeServiceRequest request, MessageHeaders fields, ResponseHeadersCall responseCall) {
+            InvokeServiceRequest request, MessageHeaders fields, ResponseHeadersCall<?, ?> responseCall) {
         String appId = request.getId();
         if (appId.isEmpty()) {
             throw InlayException.of(InvokeError.FAILED, appId, "app id is empty");
@@ -66,7 +64,7 @@ final class InvokeMethod implements ServerCallHandler<InvokeServiceRequest, Invo
                 .exchange(request(request, fields))
                 .onErrorMap(InlayException.class, error -> failed(appId, error))
                 .flatMap(response -> buffered(response.body()).map(body -> {
-                    responseCall.headers = InvokeHeaders.toMetadata(response);
+                    responseCall.setHeaders(InvokeHeaders.toMetadata(response));
                     return toResponse(response, body);
                 }));
     }
@@ -134,35 +132,5 @@ final class InvokeMethod implements ServerCallHandler<InvokeServiceRequest, Invo
                 ? error
                 : new InlayException(
                         InvokeError.FAILED, InvokeError.FAILED.text(appId, String.valueOf(error.getMessage())), error);
-    }
-
-    /** Sends the application's headers first, even if the call ends with an error. */
-    private static final class ResponseHeadersCall
-            extends SimpleForwardingServerCall<InvokeServiceRequest, InvokeResponse> {
-
-        private volatile @Nullable Metadata headers;
-        private boolean sent;
-
-        ResponseHeadersCall(ServerCall<InvokeServiceRequest, InvokeResponse> call) {
-            super(call);
-        }
-
-        @Override
-        public void sendHeaders(Metadata serverHeaders) {
-            sent = true;
-            Metadata appHeaders = headers;
-            if (appHeaders != null) {
-                serverHeaders.merge(appHeaders);
-            }
-            super.sendHeaders(serverHeaders);
-        }
-
-        @Override
-        public void close(io.grpc.Status status, Metadata trailers) {
-            if (!sent && headers != null) {
-                sendHeaders(new Metadata());
-            }
-            super.close(status, trailers);
-        }
     }
 }

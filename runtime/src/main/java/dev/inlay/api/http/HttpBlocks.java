@@ -15,7 +15,7 @@ final class HttpBlocks {
                 new InvokeEndpoint(backend),
                 new PublishEndpoints(backend),
                 new TopicEndpoints(backend),
-                new BindingEndpoints(),
+                new BindingEndpoints(backend),
                 new ConfigurationEndpoints(),
                 new LockEndpoints(backend),
                 new CryptoEndpoints(),

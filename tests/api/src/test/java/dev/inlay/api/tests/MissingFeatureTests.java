@@ -73,11 +73,11 @@ class MissingFeatureTests {
 
     @Test
     void blocksWithComponentsAreNamed() {
-        for (String method : new String[] {"InvokeBinding", "GetConfiguration", "ConverseAlpha2"}) {
+        for (String method : new String[] {"GetConfiguration", "ConverseAlpha2"}) {
             assertThat(failure(channel, DaprGrpc.SERVICE_NAME + "/" + method).getDescription())
                     .contains("Inlay does not have");
         }
-        assertThat(log.list).hasSize(3);
+        assertThat(log.list).hasSize(2);
     }
 
     @Test

@@ -1,14 +1,14 @@
-package dev.inlay.pubsub;
+package dev.inlay.internal.delivery;
 
 /** The application wants an event again. */
-final class RejectedEventException extends RuntimeException {
+public final class RejectedEventException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     private final int status;
 
     /** @param status that of HTTP, for resiliency policies; 0 if there is none */
-    RejectedEventException(String message, int status) {
+    public RejectedEventException(String message, int status) {
         super(message, null, false, false);
         this.status = status;
     }

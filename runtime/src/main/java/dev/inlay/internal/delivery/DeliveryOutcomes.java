@@ -1,7 +1,6 @@
-package dev.inlay.pubsub;
+package dev.inlay.internal.delivery;
 
 import dev.inlay.grpc.ReactiveCalls;
-import dev.inlay.internal.delivery.Slot;
 import dev.inlay.resiliency.Outcomes;
 import dev.inlay.resiliency.StatusCode;
 import dev.inlay.time.TimeSource;
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Tells resiliency policies which status a failed delivery had, and how it waits for its retries. For one delivery. */
-final class DeliveryOutcomes<T> implements Outcomes<T> {
+public final class DeliveryOutcomes<T> implements Outcomes<T> {
 
     /** For so long the pauses of an event keep its slot, so that an outage does not use up the attempts of a whole backlog at once. */
     private static final Duration HOLD = Duration.ofSeconds(2);
@@ -19,7 +18,7 @@ final class DeliveryOutcomes<T> implements Outcomes<T> {
     private Duration holdLeft = HOLD;
 
     /** @param releasesSlot whether the delivery runs in the context of one event's handler */
-    DeliveryOutcomes(boolean releasesSlot) {
+    public DeliveryOutcomes(boolean releasesSlot) {
         this.releasesSlot = releasesSlot;
     }
 

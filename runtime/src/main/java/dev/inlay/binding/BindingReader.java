@@ -1,0 +1,86 @@
+package dev.inlay.binding;
+
+import dev.inlay.binding.internal.Directions;
+import dev.inlay.block.BlockContext;
+import dev.inlay.component.ComponentContext;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.ComponentSubscription;
+import dev.inlay.internal.delivery.DeliveryOutcomes;
+import dev.inlay.internal.event.EventHeaders;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/** Reads one binding, if it is an input binding and the application wants its events. */
+record BindingReader(String name, BlockContext context, BindingReceivers receivers)
+        implements ComponentSubscription.Subscriber<BindingComponent> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BindingReader.class);
+
+    @Override
+    public ComponentHandle<BindingComponent> find() {
+        ComponentHandle<BindingComponent> handle = context.components().find(BindingComponent.class, name);
+        if (handle == null) {
+            throw context.components().notFoundError(BindingComponent.class, name);
+        }
+        return handle;
+    }
+
+    /** Without anything to read it waits for the stop, since the next version of the component may differ. */
+    @Override
+    public Mono<Void> subscribe(ComponentContext component, BindingComponent binding, Mono<Void> stop) {
+        if (!Directions.isInput(component, binding)) {
+            return stop;
+        }
+        return delivery(component)
+                .switchIfEmpty(Mono.fromRunnable(() -> LOG.info("app has not subscribed to binding {}.", name)))
+                .takeUntilOther(stop)
+                .map(delivery -> {
+                    LOG.info("The application gets the events of binding {}", name);
+                    return ((InputBinding) binding).read(stop, delivery);
+                })
+                .defaultIfEmpty(stop)
+                .flatMap(reading -> reading);
+    }
+
+    /** Empty if the application does not want the events. */
+    Mono<InputBinding.Handler> delivery(ComponentContext component) {
+        return receivers.find(component).map(receiver -> event -> deliver(receiver, event));
+    }
+
+    private Mono<byte[]> deliver(BindingReceivers.Receiver receiver, BindingEvent event) {
+        return Mono.defer(() -> context.telemetry()
+                        .observeInbound(BindingBlock.INPUT, name, name, headers(event), headers -> context.policies()
+                                .forComponentInbound(name, ComponentKind.BINDING)
+                                .run(() -> attempt(receiver, event, headers), new DeliveryOutcomes<>(true))))
+                .filter(response -> response.length > 0)
+                .doOnError(error -> LOG.warn(
+                        "The application did not accept an event of binding {}: {}", name, ErrorMessages.of(error)));
+    }
+
+    private Mono<byte[]> attempt(BindingReceivers.Receiver receiver, BindingEvent event, MessageHeaders headers) {
+        return context.time()
+                .track(
+                        () -> "an event of the binding '" + name + "'",
+                        Mono.defer(() -> receiver.receive(event, headers)));
+    }
+
+    /** Whoever sends to the external system chooses the names. */
+    private static MessageHeaders headers(BindingEvent event) {
+        MessageHeaders.Builder headers = MessageHeaders.builder();
+        event.metadata().forEach((name, value) -> {
+            if (!EventHeaders.isOfRuntime(name)) {
+                headers.add(name, value);
+            }
+        });
+        return headers.build();
+    }
+
+    @Override
+    public void logInterruption(String reason) {
+        LOG.warn("Reading from binding {} is interrupted: {}", name, reason);
+    }
+}

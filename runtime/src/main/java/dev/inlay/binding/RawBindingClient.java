@@ -1,0 +1,16 @@
+package dev.inlay.binding;
+
+import dev.inlay.annotation.InternalApi;
+import reactor.core.publisher.Mono;
+
+/** Calls output bindings with bytes, for the HTTP and gRPC APIs. Thread-safe. */
+@InternalApi
+public interface RawBindingClient {
+
+    /**
+     * Executes an operation. Adds the current trace context to metadata that have none.
+     *
+     * @return empty if the operation has no response. Fails with a {@link BindingCallException}
+     */
+    Mono<BindingResponse> invoke(String binding, BindingRequest request);
+}

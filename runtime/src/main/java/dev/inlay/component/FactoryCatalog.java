@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -21,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class FactoryCatalog {
 
     private static final String FIRST_VERSION = "v1";
-
-    /** The component categories of Dapr. */
-    private static final Set<String> DAPR_CATEGORIES =
-            Set.of("state", "pubsub", "bindings", "secretstores", "configuration", "lock", "crypto", "conversation");
 
     private final Map<String, Map<String, ComponentFactory>> byTypeAndVersion = new LinkedHashMap<>();
     private final List<ServiceLoader.Provider<ComponentFactorySource>> sources =
@@ -98,29 +93,46 @@ final class FactoryCatalog {
                     "'" + manifest.version() + "' of " + manifest.type() + " is not known (expected: "
                             + oneOf(versions.keySet()) + ")");
         }
-        String category = category(manifest.type());
-        List<String> siblings =
-                types().filter(type -> category(type).equals(category)).toList();
-        if (siblings.isEmpty() && DAPR_CATEGORIES.contains(category)) {
-            return new Fault(
-                    manifest.source(),
-                    prefix + "type",
-                    "'" + manifest.type() + "' cannot be used: Inlay has no components of category " + category
-                            + " yet (cure: with ignoreErrors: true everything else starts without it)");
+        return new Fault(
+                manifest.source(),
+                prefix + "type",
+                "'" + manifest.type() + "' " + typeProblem(manifest.type()),
+                category(manifest.type()).equals("workflow")
+                        ? "process component " + manifest.name() + " error: incorrect type " + manifest.type()
+                        : null);
+    }
+
+    private String typeProblem(String type) {
+        ComponentFactory ofSource = findInSources(type, "");
+        if (ofSource != null) {
+            return "does not have this version (expected: " + oneOf(ofSource.versions()) + ")";
         }
-        String hint = SimilarNames.hint(manifest.type(), types().toList());
+        KnownTypes known = KnownTypes.read();
+        String module = known.module(lower(type));
+        if (module != null && types().noneMatch(lower(type)::equals)) {
+            return "is in a module that is not on the class path (expected: the dependency " + module
+                    + requirements(type) + ")";
+        }
+        String replacement = known.replacement(lower(type));
+        String similar = replacement == null ? "" : "a similar type, as " + replacement;
+        if (known.isLacking(lower(type))) {
+            String waysOut = similar + requirements(type)
+                    + "; or ignoreErrors: true or scopes, if the application can do without it"
+                    + "; or Dapr's own daprd as the sidecar of this application";
+            return "is a type of Dapr that Inlay does not have (expected: " + waysOut.replaceFirst("^; or ", "") + ")";
+        } else if (known.isRemoved(lower(type))) {
+            return "has been removed from Dapr, and Inlay does not have it (expected: "
+                    + (similar.isEmpty() ? "" : similar + "; or ") + "no such manifest)";
+        }
+        List<String> siblings =
+                types().filter(other -> category(other).equals(category(type))).toList();
+        String hint = SimilarNames.hint(
+                type, Stream.concat(types(), known.ofInlay().stream()).toList());
         String expected = siblings.isEmpty()
                 ? "a type of category "
                         + oneOf(types().map(FactoryCatalog::category).toList())
                 : oneOf(siblings);
-        return new Fault(
-                manifest.source(),
-                prefix + "type",
-                "'" + manifest.type() + "' is not known" + hint + " (expected: " + expected
-                        + requirements(manifest.type()) + ")",
-                category.equals("workflow")
-                        ? "process component " + manifest.name() + " error: incorrect type " + manifest.type()
-                        : null);
+        return "is not known" + hint + " (expected: " + expected + requirements(type) + ")";
     }
 
     private String requirements(String type) {

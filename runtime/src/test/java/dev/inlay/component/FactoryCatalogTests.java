@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FactoryCatalogTests {
 
@@ -29,6 +31,28 @@ class FactoryCatalogTests {
                 ComponentManifest.of("letter", "greek.aleph", "v1", Map.of(), ResourceSource.of("letter.yaml"));
         assertThat(catalog.unknownTypeFault(manifest).problem())
                 .isEqualTo("'greek.aleph' is not known (expected: greek.beta; or a letter of the Greek alphabet)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            state.azure.cosmosdb | a type of Dapr that Inlay does not have (expected: a similar type, as state.mongodb; or ignoreErrors
+            pubsub.AWS.snssqs    | a similar type, as pubsub.rabbitmq; or ignoreErrors: true or scopes
+            conversation.echo    | (expected: ignoreErrors: true or scopes, if the application can do without it; or Dapr's own daprd
+            pubsub.natsstreaming | has been removed from Dapr
+            state.mongodb        | not on the class path (expected: the dependency dev.inlay:inlay-component-mongodb)
+            bindings.aws.s3      | dev.inlay:inlay-component-s3
+            state.mongo          | is not known (did you mean state.mongodb?)
+            """)
+    void theErrorForATypeOfDaprNamesTheWaysOut(String type, String problem) {
+        ComponentManifest manifest = ComponentManifest.of("a", type, "v1", Map.of(), ResourceSource.of("a.yaml"));
+        assertThat(catalog.unknownTypeFault(manifest).problem()).contains(problem);
+    }
+
+    @Test
+    void theErrorForAnotherVersionOfATypeOfASourceNamesItsVersions() {
+        ComponentManifest manifest =
+                ComponentManifest.of("a", "greek.alpha", "v3", Map.of(), ResourceSource.of("a.yaml"));
+        assertThat(catalog.unknownTypeFault(manifest).problem()).endsWith("does not have this version (expected: v1)");
     }
 
     private record Factory(String type, String version) implements ComponentFactory {

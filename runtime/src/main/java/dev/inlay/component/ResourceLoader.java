@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +42,7 @@ public final class ResourceLoader {
     }
 
     /**
-     * Reads these files and folders in their order. The files of a folder (.yaml and .yml, not in subfolders) are read
+     * Reads these files and folders in their order. The files of a folder (.yaml and .yml in any case, not in subfolders) are read
      * by name. A file that is reached by two paths is read once. Skipped are empty documents, documents that are not
      * Dapr's (with a warning), and manifests for other namespaces or app ids.
      *
@@ -88,7 +89,7 @@ public final class ResourceLoader {
                             Comparator.comparing(entry -> entry.getFileName().toString()))
                     .toList();
             for (Path entry : byName) {
-                String name = entry.getFileName().toString();
+                String name = entry.getFileName().toString().toLowerCase(Locale.ROOT);
                 if (Files.isDirectory(entry)) {
                     continue;
                 } else if (name.endsWith(".yaml") || name.endsWith(".yml")) {

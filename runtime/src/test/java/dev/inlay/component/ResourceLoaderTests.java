@@ -53,9 +53,9 @@ class ResourceLoaderTests {
 
     @Test
     void readsTheYamlFilesOfAFolderByName() throws IOException {
-        write("b.yml", manifest("Component", "second"));
+        write("b.YML", manifest("Component", "second"));
         write("a.yaml", manifest("Component", "first"));
-        write("c.yaml", manifest("Component", "third"));
+        write("c.YAML", manifest("Component", "third"));
         Files.createDirectory(folder.resolve("deeper"));
         write("deeper/d.yaml", manifest("Component", "too-deep"));
 

@@ -94,7 +94,7 @@ final class Manifests {
             }
             try (Stream<Path> files = Files.walk(path)) {
                 Map<String, String> texts = new LinkedHashMap<>();
-                for (Path file : files.filter(file -> file.toString().matches(".*\\.(ya?ml|json)"))
+                for (Path file : files.filter(file -> file.toString().matches("(?i).*\\.(ya?ml|json)"))
                         .sorted()
                         .toList()) {
                     texts.put(file.toString(), Files.readString(file));

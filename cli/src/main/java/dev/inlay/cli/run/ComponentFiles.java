@@ -40,7 +40,7 @@ final class ComponentFiles {
             return Stream.of(folder);
         }
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().matches(".*\\.ya?ml")).sorted().toList().stream();
+            return files.filter(file -> file.toString().matches("(?i).*\\.ya?ml")).sorted().toList().stream();
         } catch (IOException e) {
             return Stream.empty(); // The sidecar reports it.
         }

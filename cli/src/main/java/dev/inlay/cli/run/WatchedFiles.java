@@ -3,6 +3,7 @@ package dev.inlay.cli.run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ record WatchedFiles(String appId, Path root, @Nullable Path jar, boolean isBootJ
         String name = name(file);
         return file.startsWith(root)
                 && !name.startsWith(".")
-                && SOURCES.contains(name.substring(name.lastIndexOf('.') + 1));
+                && SOURCES.contains(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
     }
 
     private static String name(Path path) {

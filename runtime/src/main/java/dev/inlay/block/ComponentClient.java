@@ -147,7 +147,7 @@ public final class ComponentClient<C extends Component> {
                 rules.observation(),
                 context.name(),
                 operation,
-                () -> body.apply(new ReadyComponent(component, context)));
+                () -> handle.explainingFailure(body.apply(new ReadyComponent(component, context))));
     }
 
     private <T> Mono<T> throughPolicy(Policy policy, Supplier<Mono<T>> call) {

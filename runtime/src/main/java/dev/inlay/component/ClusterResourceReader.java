@@ -31,6 +31,8 @@ public final class ClusterResourceReader {
 
     private static final TypeRef<Map<String, Object>> OBJECT = new TypeRef<>() {};
 
+    private static final String OF_CLUSTER = " of the cluster";
+
     private static final Logger LOG = LoggerFactory.getLogger(ResourceLoader.class);
 
     private final AppIdentity app;
@@ -61,7 +63,7 @@ public final class ClusterResourceReader {
             faults.add(new Fault(ResourceSource.of(location), "", "cannot be read (expected: the JSON of one object)"));
             throw new InvalidManifestException(faults);
         }
-        ResourceSource source = new ResourceSource(kind + " '" + nameOf(object) + "' of the cluster", 1);
+        ResourceSource source = new ResourceSource(kind + " '" + nameOf(object) + "'" + OF_CLUSTER, 1);
         Map<String, Object> body = ManifestBody.of(source, manifestOf(object, kind, apiVersion), faults);
         Resource resource = body == null ? null : ResourceLoader.readEnvelope(withSecrets(body), source, faults);
         if (resource == null) {
@@ -69,6 +71,11 @@ public final class ClusterResourceReader {
         }
         new KnownFields(source, true, faults, LOG::warn).check(kind.toString(), resource.body());
         return new Read(resource.name(), resource.isFor(app) ? resource : null);
+    }
+
+    /** Whether a resource has come through the operator. */
+    static boolean isOfCluster(ResourceSource source) {
+        return source.location().endsWith(OF_CLUSTER);
     }
 
     /** Null if it is not valid JSON. The parser's message is dropped because it may contain a secret. */

@@ -2,11 +2,11 @@ package dev.inlay.component;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A validated component: its type is known, and its metadata is valid as far as can be checked without secrets.
@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * @param fields the metadata fields that it accepts
  * @param values the metadata that does not come from secrets
  * @param secrets the references to secrets in its metadata
- * @param secretStore the component name of the secret store for them; empty if there are none
+ * @param secretStore the component name of the secret store for them; empty if there are none, or if it is missing
+ * @param missingStore why there is no secret store for them; null if there is one, or if none is needed
  */
 record ComponentDefinition(
         ComponentManifest manifest,
@@ -24,7 +25,8 @@ record ComponentDefinition(
         List<MetadataField> fields,
         Map<String, String> values,
         List<MetadataItem.SecretKeyRef> secrets,
-        String secretStore) {
+        String secretStore,
+        @Nullable String missingStore) {
 
     ComponentDefinition {
         Set<String> fromSecrets = secrets.stream()
@@ -96,9 +98,13 @@ record ComponentDefinition(
      */
     ComponentMetadata metadata(Map<String, String> secretValues) {
         Map<String, String> all = new HashMap<>(values);
-        all.keySet().removeIf(name -> secretValues.keySet().stream()
-                .anyMatch(secret -> secret.toLowerCase(Locale.ROOT).equals(name.toLowerCase(Locale.ROOT))));
-        all.putAll(secretValues);
+        secretValues.forEach((field, value) -> {
+            // As in Dapr, an empty secret does not replace the value beside its reference.
+            if (!value.isEmpty() || !values.containsKey(field)) {
+                all.keySet().removeIf(field::equalsIgnoreCase);
+                all.put(field, value);
+            }
+        });
         return ComponentMetadata.of(fields, all);
     }
 }

@@ -28,6 +28,11 @@ public interface ComponentHandle<C extends Component> {
 
     ComponentStatus status();
 
+    /** The same call. If it fails and the component runs without one of its secrets, the log names that secret. */
+    default <T> Mono<T> explainingFailure(Mono<T> call) {
+        return call;
+    }
+
     /**
      * Lets a user of the component finish before it is closed, when it has been deleted or replaced. Without effect when the
      * runtime stops: its building blocks have finished by then.

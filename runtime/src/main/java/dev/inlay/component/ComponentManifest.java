@@ -121,13 +121,20 @@ public record ComponentManifest(
 
     private static List<MetadataItem> items(ManifestFields spec) {
         Map<String, MetadataItem> items = new LinkedHashMap<>();
+        List<MetadataItem> all = new ArrayList<>();
         for (ManifestFields entry : spec.items("metadata")) {
             MetadataItem item = MetadataItem.read(entry.requiredText("name", "redisHost"), entry);
             if (!item.name().isEmpty() && items.put(item.name(), item) != null) {
                 entry.fault("name", "'" + item.name() + "' is there twice (expected: once)");
             }
+            String fallback = item instanceof MetadataItem.SecretKeyRef ? ScalarText.of(entry.raw("value")) : "";
+            if (!fallback.isEmpty()) {
+                // As in Dapr, the value beside a reference is used if the secret is missing.
+                all.add(new MetadataItem.Value(item.name(), fallback));
+            }
         }
-        return List.copyOf(items.values());
+        all.addAll(items.values());
+        return all;
     }
 
     private static Duration initTimeout(ManifestFields spec) {

@@ -87,7 +87,7 @@ public final class ComponentRegistry implements ComponentLookup {
     }
 
     /**
-     * Initializes all components. Completes when each is ready, or has failed and has {@code ignoreErrors}. Fails with
+     * Initializes all components. Completes when each is ready, lacks its secret store, or has failed and has {@code ignoreErrors}. Fails with
      * a {@link ComponentInitException} as soon as another one fails; the initialization of the others continues until
      * {@link #close()}. Further calls return the result of the first one.
      */
@@ -103,8 +103,9 @@ public final class ComponentRegistry implements ComponentLookup {
             if (isFirst) {
                 order.forEach(ManagedComponent::start);
             }
-            return Mono.when(
-                    order.stream().map(ManagedComponent::startCompleted).toList());
+            return Mono.when(order.stream()
+                    .map(component -> component.startCompleted().onErrorComplete(NoSecretStoreException::isCauseOf))
+                    .toList());
         });
     }
 
@@ -147,7 +148,8 @@ public final class ComponentRegistry implements ComponentLookup {
     private void startReplacement(ManagedComponent component, Consumer<Throwable> onFailure) {
         component.start();
         Mono<Void> startCompleted = component.startCompleted().onErrorResume(failure -> {
-            if (component.status().state() != ComponentStatus.State.CLOSED) {
+            if (component.status().state() != ComponentStatus.State.CLOSED
+                    && !NoSecretStoreException.isCauseOf(failure)) {
                 onFailure.accept(failure);
             }
             return Mono.never();

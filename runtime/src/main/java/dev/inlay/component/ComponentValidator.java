@@ -105,11 +105,11 @@ final class ComponentValidator {
         int before = faults.size();
         EncryptionKeys.check(manifest, faults);
         Map<String, String> values = resolver.resolve(manifest, faults);
-        List<MetadataItem.SecretKeyRef> secrets = manifest.metadata().stream()
-                .filter(MetadataItem.SecretKeyRef.class::isInstance)
-                .map(MetadataItem.SecretKeyRef.class::cast)
-                .toList();
-        String secretStore = secrets.isEmpty() ? "" : secretStore(manifest, secrets.get(0), byName);
+        List<MetadataItem.SecretKeyRef> secrets = references(manifest, byName);
+        Fault noStore = secrets.isEmpty() ? null : missingStore(manifest, secrets.get(0), byName);
+        if (noStore != null && ProtectiveFields.needSecrets(manifest)) {
+            faults.add(noStore);
+        }
         ComponentFactory factory = catalog.find(manifest.type(), manifest.version());
         if (factory == null) {
             faults.add(catalog.unknownTypeFault(manifest));
@@ -119,13 +119,21 @@ final class ComponentValidator {
         if (!factory.acceptsUnknownFields()) {
             warnOfUnknownFields(manifest, fields);
         }
-        ComponentDefinition definition =
-                new ComponentDefinition(manifest, factory, fields, values, secrets, secretStore);
+        ComponentDefinition definition = new ComponentDefinition(
+                manifest,
+                factory,
+                fields,
+                values,
+                secrets,
+                secrets.isEmpty() || noStore != null ? "" : storeName(manifest),
+                noStore == null ? null : noStore.toString());
         ComponentMetadata.faults(definition.fieldsWithoutSecrets(), values)
                 .forEach(fault -> faults.add(new Fault(
                         manifest.source(), manifest.fieldPath(fault.field()), fault.problem(), fault.daprMessage())));
         if (faults.size() == before && !definition.needsSecrets()) {
             checkAsWhole(definition);
+        } else if (faults.size() == before && noStore != null) {
+            LOG.warn("component {} is not loaded without its secret store: {}", manifest.displayName(), noStore);
         }
         return definition;
     }
@@ -166,13 +174,43 @@ final class ComponentValidator {
         }
     }
 
-    /** The name of the secret store of a manifest. Adds a fault if there is no such store. */
-    private String secretStore(
+    private static String storeName(ComponentManifest manifest) {
+        return manifest.secretStore().isEmpty() ? DEFAULT_SECRET_STORE : manifest.secretStore();
+    }
+
+    /**
+     * The references that a secret store must resolve. The operator needs no store, so without one a reference that it has left is
+     * only a missing key.
+     */
+    private static List<MetadataItem.SecretKeyRef> references(
+            ComponentManifest manifest, Map<String, ComponentManifest> byName) {
+        List<MetadataItem.SecretKeyRef> references = manifest.metadata().stream()
+                .filter(MetadataItem.SecretKeyRef.class::isInstance)
+                .map(MetadataItem.SecretKeyRef.class::cast)
+                .toList();
+        if (!ClusterResourceReader.isOfCluster(manifest.source())
+                || !storeName(manifest).equals(DEFAULT_SECRET_STORE)
+                || byName.containsKey(DEFAULT_SECRET_STORE)
+                || ProtectiveFields.needSecrets(manifest)) {
+            return references;
+        }
+        references.forEach(reference -> LOG.warn(
+                "component {} starts without a secret: {} refers to key '{}' of secret '{}', which has no value ({})",
+                manifest.displayName(),
+                manifest.fieldPath(reference.name()),
+                reference.key(),
+                reference.secretName(),
+                manifest.source()));
+        return List.of();
+    }
+
+    /** What is wrong with the secret store of a manifest; null if it exists. */
+    private static @Nullable Fault missingStore(
             ComponentManifest manifest, MetadataItem.SecretKeyRef reference, Map<String, ComponentManifest> byName) {
-        String name = manifest.secretStore().isEmpty() ? DEFAULT_SECRET_STORE : manifest.secretStore();
+        String name = storeName(manifest);
         ComponentManifest store = byName.get(name);
-        if (store != null && FactoryCatalog.category(store.type()).equals(SecretSource.CATEGORY)) {
-            return name;
+        if (store != null && store.isSecretStore()) {
+            return null;
         }
         String problem;
         if (manifest.secretStore().isEmpty()) {
@@ -190,8 +228,7 @@ final class ComponentValidator {
         String expected = stores.isEmpty()
                 ? "the name of a secret store component; none is defined"
                 : "the name of a secret store component: " + String.join(", ", stores);
-        faults.add(new Fault(manifest.source(), "auth.secretStore", problem + " (expected: " + expected + ")"));
-        return "";
+        return new Fault(manifest.source(), "auth.secretStore", problem + " (expected: " + expected + ")");
     }
 
     /** Secret stores may take their own credentials from other secret stores, but not in a cycle. */

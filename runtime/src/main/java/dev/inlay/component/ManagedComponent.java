@@ -63,7 +63,9 @@ final class ManagedComponent implements ComponentHandle<Component> {
     private final Sinks.Empty<Void> firstReady = Sinks.empty();
     private final Disposable.Composite work = Disposables.composite();
     private final Set<Mono<Void>> releases = ConcurrentHashMap.newKeySet();
+    private final UnresolvedSecretsLogger unresolved;
     private volatile ComponentContext context;
+    private volatile long initStartedNanos;
 
     /** @param ready the component, if it can be used */
     private record Phase(
@@ -90,6 +92,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
         this.secretStore = secretStore;
         this.contextFactory = contexts;
         this.time = time;
+        this.unresolved = new UnresolvedSecretsLogger(definition.manifest(), time);
         this.context = contexts.apply(definition, definition.provisionalMetadata());
         this.phase =
                 new AtomicReference<>(new Phase(secretStore == null ? State.INITIALIZING : State.WAITING, null, null));
@@ -136,6 +139,14 @@ final class ManagedComponent implements ComponentHandle<Component> {
         if (phase().state() == State.CLOSED) {
             return;
         }
+        String missingStore = definition.missingStore();
+        if (missingStore != null) {
+            // The validator has logged it. A reload that brings the store replaces this object.
+            String problem = "component " + definition.displayName() + " is not loaded: " + missingStore;
+            transitionTo(new Phase(State.FAILED, problem, null));
+            startOutcome.tryEmitError(failure(problem, new NoSecretStoreException(missingStore, null)));
+            return;
+        }
         work.add(awaitSecretStore().then(init()).subscribe(this::onReady, this::onInitFailed));
     }
 
@@ -160,17 +171,18 @@ final class ManagedComponent implements ComponentHandle<Component> {
                 .doOnSuccess(done -> transitionTo(new Phase(State.INITIALIZING, null, null)));
     }
 
-    /** The failure of the secret store itself, since that is the cause; unless the store has {@code ignoreErrors}. */
+    /** The failure of the secret store itself, since that is the cause; unless the application runs without that store. */
     private Throwable secretStoreFailure(Throwable error) {
-        boolean isStoreFailure = error instanceof ComponentInitException
-                && secretStore != null
-                && !secretStore.get().definition().manifest().ignoreErrors();
-        return isStoreFailure
-                ? error
-                : failure(
-                        definition.displayName() + " needs secrets of " + definition.secretStore()
-                                + ", which could not be initialised: " + ErrorMessages.of(error),
-                        error);
+        boolean isOptional = NoSecretStoreException.isCauseOf(error)
+                || (secretStore != null
+                        && secretStore.get().definition().manifest().ignoreErrors());
+        if (error instanceof ComponentInitException && !isOptional) {
+            return error;
+        }
+        String problem = definition.displayName() + " needs secrets of " + definition.secretStore()
+                + ", which could not be initialised: " + ErrorMessages.of(error);
+        boolean isLeftOut = isOptional && !ProtectiveFields.needSecrets(definition.manifest());
+        return failure(problem, isLeftOut ? new NoSecretStoreException(problem, error) : error);
     }
 
     /** Waits for the secret store. If the store is replaced meanwhile, waits for the new one. */
@@ -186,6 +198,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
     private Mono<Component> init() {
         return Mono.defer(() -> {
             Duration limit = definition.manifest().initTimeout();
+            initStartedNanos = time.nanoTime();
             InitProgressLogger progress = new InitProgressLogger(definition.manifest(), this::address, time);
             Mono<Component> ready = attempt()
                     .doOnError(failure -> {
@@ -221,32 +234,46 @@ final class ManagedComponent implements ComponentHandle<Component> {
     private Mono<Component> attempt() {
         return Mono.defer(() -> {
             AtomicBoolean isCancelled = new AtomicBoolean();
-            return Mono.defer(this::currentInstance)
-                    .flatMap(component -> component.init().thenReturn(component))
+            return readSecrets()
+                    .flatMap(secrets -> Mono.defer(() -> currentInstance(secrets.values()))
+                            .flatMap(component -> component.init().thenReturn(component))
+                            .onErrorMap(secrets::explain))
                     // A timeout interrupts a client that blocks. Its error would replace the reason of the timeout.
                     .onErrorResume(error -> isCancelled.get(), interrupted -> Mono.never())
                     .doOnCancel(() -> isCancelled.set(true));
         });
     }
 
-    /** The instance to initialize: the existing one, or a new one if there is none or its secrets have changed. */
-    private Mono<Component> currentInstance() {
+    private Mono<ResolvedSecrets> readSecrets() {
         if (secretStore == null) {
-            Instance current = instance.get();
-            return current != null ? Mono.just(current.component()) : Mono.just(create(Map.of()));
+            return Mono.just(ResolvedSecrets.NONE);
         }
         return awaitReady(secretStore)
                 .cast(SecretSource.class)
                 .flatMap(store -> new SecretReferences(
                                 definition.secrets(), definition.secretStore(), definition.manifest()::fieldPath)
                         .resolve(store, context.app().namespace()))
-                .flatMap(secrets -> {
-                    Instance current = instance.get();
-                    if (current != null && current.secrets().equals(secrets)) {
-                        return Mono.just(current.component());
-                    }
-                    return closeInstance().then(Mono.fromSupplier(() -> create(secrets)));
-                });
+                .map(secrets -> secrets.requiring(this::isNeeded))
+                .doOnNext(unresolved::resolved);
+    }
+
+    /**
+     * Dapr goes on at once if the store fails. But a component that becomes ready never reads its secrets again, so the store gets a
+     * quarter of the init timeout to recover.
+     */
+    private boolean isNeeded(ResolvedSecrets.Gap gap) {
+        Duration patience = definition.manifest().initTimeout().dividedBy(4);
+        return ProtectiveFields.contains(definition.manifest(), gap.item())
+                || (gap.storeFailure() != null && time.since(initStartedNanos).compareTo(patience) < 0);
+    }
+
+    /** The instance to initialize: the existing one, or a new one if there is none or its secrets have changed. */
+    private Mono<Component> currentInstance(Map<String, String> secrets) {
+        Instance current = instance.get();
+        if (current != null && current.secrets().equals(secrets)) {
+            return Mono.just(current.component());
+        }
+        return closeInstance().then(Mono.fromSupplier(() -> create(secrets)));
     }
 
     private Component create(Map<String, String> secrets) {
@@ -277,6 +304,8 @@ final class ManagedComponent implements ComponentHandle<Component> {
         listener.failed(definition.manifest().type());
         if (definition.manifest().ignoreErrors()) {
             LOG.error("Ignoring error processing component: {}", ErrorMessages.of(failure));
+        } else if (NoSecretStoreException.isCauseOf(failure)) {
+            LOG.warn("a component is not loaded without its secret store: {}", ErrorMessages.of(failure));
         }
         work.add(recovery().subscribe(this::onReady, this::onInitFailed));
         startOutcome.tryEmitError(failure);
@@ -306,6 +335,11 @@ final class ManagedComponent implements ComponentHandle<Component> {
         if (!problem.equals(before) && transitionTo(new Phase(State.FAILED, problem, null))) {
             LOG.warn("{} is still not ready: {}", definition.displayName(), problem);
         }
+    }
+
+    @Override
+    public <T> Mono<T> explainingFailure(Mono<T> call) {
+        return unresolved.hasGaps() ? call.doOnError(failure -> unresolved.callFailed()) : call;
     }
 
     @Override

@@ -45,7 +45,7 @@ record ManagedComponentFactory(
     /** Creates a component without starting it. */
     ManagedComponent create(ComponentDefinition definition, Function<String, ManagedComponent> byName) {
         Supplier<ManagedComponent> store =
-                definition.needsSecrets() ? () -> byName.apply(definition.secretStore()) : null;
+                definition.secretStore().isEmpty() ? null : () -> byName.apply(definition.secretStore());
         return new ManagedComponent(definition, store, this::context, listener, time.uncontrolled());
     }
 

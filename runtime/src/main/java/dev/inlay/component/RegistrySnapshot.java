@@ -57,8 +57,10 @@ record RegistrySnapshot(Map<String, ManagedComponent> active, Map<String, Manage
         return new Next(next, changes(next.all(), made));
     }
 
+    /** A component is created anew when its secret store appears, but runs on when that is deleted. */
     private static boolean isOf(ComponentDefinition definition, ManagedComponent component) {
-        return component.definition().manifest().isEquivalentTo(definition.manifest());
+        boolean hasGotStore = component.definition().missingStore() != null && definition.missingStore() == null;
+        return !hasGotStore && component.definition().manifest().isEquivalentTo(definition.manifest());
     }
 
     private List<ComponentChange> changes(Collection<ManagedComponent> remaining, Map<String, ManagedComponent> made) {

@@ -56,7 +56,43 @@ public final class ResourceValueResolver {
                             : store.whenReady().flatMap(ready -> new SecretReferences(secrets, name, place)
                                     .resolve(ready, app.namespace()));
                 })
-                .map(values -> combine(items, values, place));
+                .map(found -> combine(items, found.requiring(gap -> true).values(), place));
+    }
+
+    /**
+     * The values by item name, in their order.
+     *
+     * @param missing which secrets do not exist, so that their items are empty; null if all exist
+     */
+    public record Values(
+            Map<String, String> byName, @Nullable String missing) {
+
+        /** The names only, because values may be secret. */
+        @Override
+        public String toString() {
+            return byName.keySet().toString();
+        }
+    }
+
+    /** Like {@link #resolve}, but an item is empty if its store, secret or key does not exist. Fails if the store does. */
+    public Mono<Values> resolveExisting(List<MetadataItem> items, String secretStore, UnaryOperator<String> place) {
+        List<MetadataItem.SecretKeyRef> secrets = secrets(items);
+        String name = storeName(secretStore);
+        return Mono.defer(() -> {
+            ComponentHandle<SecretSource> store = components.find(SecretSource.class, name);
+            if (secrets.isEmpty() || store == null) {
+                String missing = secrets.isEmpty()
+                        ? null
+                        : place.apply(secrets.get(0).name()) + " refers to secret store '" + name
+                                + "', which is not defined";
+                return Mono.just(new Values(combine(items, Map.of(), place), missing));
+            }
+            return store.whenReady()
+                    .flatMap(ready -> new SecretReferences(secrets, name, place).resolve(ready, app.namespace()))
+                    .map(found -> found.requiring(gap -> gap.storeFailure() != null))
+                    .map(found -> new Values(
+                            combine(items, found.values(), place), found.gaps().isEmpty() ? null : found.problems()));
+        });
     }
 
     /**

@@ -1,11 +1,13 @@
 package dev.inlay.component;
 
 import dev.inlay.error.ErrorMessages;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -18,59 +20,60 @@ import reactor.core.publisher.Mono;
  */
 record SecretReferences(List<MetadataItem.SecretKeyRef> references, String storeName, UnaryOperator<String> place) {
 
-    /**
-     * The values by item name. Reads each secret once. Fails if a secret or key does not exist, with a message that
-     * contains item, secret, key and store.
-     */
-    Mono<Map<String, String>> resolve(SecretSource store, String namespace) {
+    /** @param failure why the store has not returned the secret; null if it has answered */
+    private record Reply(
+            Map<String, String> entries, @Nullable Throwable failure) {}
+
+    /** Reads each secret once. Never fails: the result says which references have no value, and why. */
+    Mono<ResolvedSecrets> resolve(SecretSource store, String namespace) {
         List<String> names = references.stream()
                 .map(MetadataItem.SecretKeyRef::secretName)
                 .distinct()
                 .toList();
         Map<String, String> request = Map.of("namespace", namespace);
         return Flux.fromIterable(names)
-                .concatMap(name -> store.get(name, request)
-                        .defaultIfEmpty(Map.of())
-                        .onErrorMap(error -> new SecretUnavailableException(name, storeName, error))
-                        .map(entries -> Map.entry(name, entries)))
+                .concatMap(name -> Mono.defer(() -> store.get(name, request))
+                        .map(entries -> new Reply(entries, null))
+                        .onErrorResume(error -> Mono.just(new Reply(Map.of(), error)))
+                        .map(reply -> Map.entry(name, reply)))
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue)
                 .map(this::pick);
     }
 
-    private Map<String, String> pick(Map<String, Map<String, String>> secrets) {
+    private ResolvedSecrets pick(Map<String, Reply> replies) {
         Map<String, String> values = new HashMap<>();
+        List<ResolvedSecrets.Gap> gaps = new ArrayList<>();
         for (MetadataItem.SecretKeyRef reference : references) {
-            Map<String, String> entries = secrets.getOrDefault(reference.secretName(), Map.of());
-            String value = entries.get(reference.key());
-            if (value == null) {
-                throw new MissingSecretException(place.apply(reference.name()), reference, storeName, entries);
+            Reply reply = replies.getOrDefault(reference.secretName(), new Reply(Map.of(), null));
+            String value = reply.entries().get(reference.key());
+            if (value != null) {
+                values.put(reference.name(), value);
             }
-            values.put(reference.name(), value);
+            if (value == null || value.isEmpty()) {
+                gaps.add(new ResolvedSecrets.Gap(
+                        reference.name(),
+                        place.apply(reference.name()) + " refers to " + describe(reference, reply),
+                        value != null,
+                        reply.failure()));
+            }
         }
-        return values;
+        return new ResolvedSecrets(values, gaps);
     }
 
-    /** The secret store failed. */
-    private static final class SecretUnavailableException extends RuntimeException {
-        SecretUnavailableException(String secret, String storeName, Throwable cause) {
-            super(
-                    "secret '" + secret + "' cannot be read from secret store '" + storeName + "': "
-                            + ErrorMessages.of(cause),
-                    cause);
+    private String describe(MetadataItem.SecretKeyRef reference, Reply reply) {
+        String secret = "secret '" + reference.secretName() + "'";
+        String store = "secret store '" + storeName + "'";
+        Throwable failure = reply.failure();
+        if (failure != null) {
+            return secret + ", which cannot be read from " + store + ": " + ErrorMessages.of(failure);
+        } else if (reply.entries().isEmpty()) {
+            return secret + ", which " + store + " does not have";
         }
-    }
-
-    /** The secret or key does not exist. It may be created later. */
-    private static final class MissingSecretException extends RuntimeException {
-        MissingSecretException(
-                String place, MetadataItem.SecretKeyRef reference, String storeName, Map<String, String> entries) {
-            super(place + " refers to "
-                    + (entries.isEmpty()
-                            ? "secret '" + reference.secretName() + "', which secret store '" + storeName
-                                    + "' does not have"
-                            : "key '" + reference.key() + "' of secret '" + reference.secretName()
-                                    + "' in secret store '" + storeName + "', which only has "
-                                    + String.join(", ", new TreeSet<>(entries.keySet()))));
-        }
+        return "key '" + reference.key() + "' of " + secret + " in " + store + ", which "
+                + (reply.entries().containsKey(reference.key())
+                        ? "is empty"
+                        : "only has "
+                                + String.join(
+                                        ", ", new TreeSet<>(reply.entries().keySet())));
     }
 }

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An HTTPEndpoint: an external HTTP service that is called by name, like an application.
@@ -34,6 +36,8 @@ record HttpEndpointManifest(
     static final String ROOT_CA = "rootCA";
     static final String CERTIFICATE = "certificate";
     static final String PRIVATE_KEY = "privateKey";
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoint.class);
 
     private static final URI INVALID_URL = URI.create("http://invalid");
     private static final Set<String> RENEGOTIATION = Set.of("Never", "OnceAsClient", "FreelyAsClient");
@@ -61,9 +65,22 @@ record HttpEndpointManifest(
                         .toList(),
                 body.child("auth").text("secretStore"),
                 resource.source());
-        ResourceValueResolver.checkSecretStore(manifest.values(), manifest.secretStore(), secretStores, body);
+        ResourceValueResolver.checkSecretStore(manifest.tls(), manifest.secretStore(), secretStores, body);
+        warnOfMissingStore(manifest, resource, secretStores);
         EndpointTls.check(manifest.tls(), tls);
         return manifest;
+    }
+
+    /** Without its secret a header is empty, and the server can refuse the call. Without its certificates TLS would be weaker. */
+    private static void warnOfMissingStore(
+            HttpEndpointManifest manifest, Resource resource, List<String> secretStores) {
+        List<Fault> warnings = new ArrayList<>();
+        ResourceValueResolver.checkSecretStore(
+                manifest.headers(),
+                manifest.secretStore(),
+                secretStores,
+                ManifestFields.of(resource.source(), resource.body(), warnings));
+        warnings.forEach(warning -> LOG.warn("http endpoint {} sends empty headers: {}", manifest.name(), warning));
     }
 
     private static void checkTls(ManifestFields tls) {
@@ -101,11 +118,5 @@ record HttpEndpointManifest(
         } catch (URISyntaxException e) {
             return null;
         }
-    }
-
-    private List<MetadataItem> values() {
-        List<MetadataItem> all = new ArrayList<>(headers);
-        all.addAll(tls);
-        return all;
     }
 }

@@ -4,11 +4,13 @@ import static dev.inlay.invoke.InvokeFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import ch.qos.logback.classic.Level;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.component.Fault;
+import dev.inlay.component.LogLines;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.SecretSource;
 import dev.inlay.error.InlayException;
@@ -36,6 +38,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -184,9 +188,29 @@ class HttpEndpointTests {
 
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> exchange(request("web", "GET", "x", "")))
-                .withMessage("failed to invoke, id: web, err: secret 'token' cannot be read from secret store 'vault':"
-                        + " sealed");
+                .withMessage(
+                        "failed to invoke, id: web, err: http endpoint web: spec.headers[x-secret] refers to secret 'token',"
+                                + " which cannot be read from secret store 'vault': sealed");
         assertThat(text(exchange(request("web", "GET", "x", "")))).contains("x-secret: sesame");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vault, which only has", "vautl, which is not defined"})
+    void aHeaderWhoseSecretDoesNotExistIsSentEmptyWithOneWarning(String store, String reason) {
+        use("""
+                metadata: {name: web}
+                spec:
+                  baseUrl: http://127.0.0.1:%d
+                  headers:
+                  - {name: x-secret, secretKeyRef: {name: token, key: other}}
+                auth: {secretStore: %s}
+                """.formatted(echo(), store));
+
+        try (LogLines log = new LogLines(HttpEndpoint.class)) {
+            exchange(request("web", "GET", "x", ""));
+            assertThat(text(exchange(request("web", "GET", "x", ""))).lines()).contains("x-secret: ");
+            assertThat(log.at(Level.WARN)).singleElement().asString().contains("spec.headers[x-secret]", reason);
+        }
     }
 
     @Test
@@ -289,9 +313,6 @@ class HttpEndpointTests {
                         fault -> assertThat(fault).startsWith("spec.baseUrl is missing"),
                         fault -> assertThat(fault).startsWith("spec.baseUrl 'ftp://example.com' is no URL"),
                         fault -> assertThat(fault).startsWith("spec.headers[0].name is missing"),
-                        fault -> assertThat(fault)
-                                .startsWith("auth.secretStore names 'vautl', which is no secret store")
-                                .contains("vault"),
                         fault -> assertThat(fault).startsWith("spec.clientTLS.privateKey is missing"),
                         fault -> assertThat(fault).startsWith("spec.clientTLS.renegotiation is 'Sometimes'"),
                         fault -> assertThat(fault).startsWith("spec.clientTLS.rootCA cannot be read"),

@@ -102,7 +102,7 @@ class SecretReferencesTests {
     }
 
     @Test
-    void aSecretThatIsNotThereEndsTheStartNamingFieldSecretAndStoreButNoOtherSecret() {
+    void aRequiredSecretThatIsNotThereEndsTheStartNamingFieldSecretAndStoreButNoOtherSecret() {
         assertThatExceptionOfType(ComponentInitException.class)
                 .isThrownBy(() -> start("multi", "{name: redis, key: pasword}"))
                 .withMessageContaining("recorder")

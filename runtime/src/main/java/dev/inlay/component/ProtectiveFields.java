@@ -1,0 +1,45 @@
+package dev.inlay.component;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The metadata fields without which a component would work, but protect less. If the secret for one of them is missing, the start
+ * fails. A missing password is different: the server refuses the login.
+ */
+final class ProtectiveFields {
+
+    /** A pipeline skips a middleware that is not loaded, and a crypto provider is nothing but its keys. */
+    private static final List<String> CATEGORIES = List.of("middleware", "crypto");
+
+    /** Parts of the names of fields for encryption, for TLS and for the restriction of topics. */
+    private static final List<String> NAME_PARTS = List.of(
+            "encrypt",
+            "tls",
+            "ssl",
+            "cacert",
+            "capem",
+            "capath",
+            "rootca",
+            "rootcert",
+            "publishingscopes",
+            "subscriptionscopes",
+            "allowedtopics",
+            "protectedtopics");
+
+    private ProtectiveFields() {}
+
+    static boolean contains(ComponentManifest manifest, String field) {
+        String name = field.toLowerCase(Locale.ROOT);
+        return CATEGORIES.contains(FactoryCatalog.category(manifest.type()))
+                || NAME_PARTS.stream().anyMatch(name::contains)
+                // Without its prefix, a store gives access to more secrets.
+                || (manifest.isSecretStore() && name.endsWith("prefix"));
+    }
+
+    /** Whether one of these fields refers to a secret. */
+    static boolean needSecrets(ComponentManifest manifest) {
+        return manifest.metadata().stream()
+                .anyMatch(item -> item instanceof MetadataItem.SecretKeyRef && contains(manifest, item.name()));
+    }
+}

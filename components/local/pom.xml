@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-component-local</artifactId>
   <name>Inlay :: components :: local</name>
-  <description>In-memory state, secrets from a file or the environment</description>
+  <description>In-memory state, secrets from a file or the environment, and the bindings that need no library</description>
 
   <dependencies>
     <dependency>

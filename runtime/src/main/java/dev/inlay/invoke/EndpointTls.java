@@ -2,38 +2,16 @@ package dev.inlay.invoke;
 
 import dev.inlay.component.ManifestFields;
 import dev.inlay.component.MetadataItem;
-import dev.inlay.identity.Pem;
-import io.netty.handler.ssl.SslContextBuilder;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
+import dev.inlay.invoke.internal.ClientTls;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
-import reactor.netty.http.Http11SslContextSpec;
-import reactor.netty.http.client.HttpClient;
-import reactor.netty.tcp.SslProvider.GenericSslContextSpec;
 
-/**
- * The TLS settings of an endpoint. Requires TLS 1.2 or later and verifies the server's name.
- *
- * @param rootCa trusted CA certificates, PEM; null for those of the JVM
- * @param certificate the client certificate, PEM; null for none
- * @param privateKey the key of the client certificate, PEM; null for none
- */
-record EndpointTls(
-        @Nullable String rootCa,
-        @Nullable String certificate,
-        @Nullable String privateKey) {
+/** Reads the TLS settings of an endpoint. */
+final class EndpointTls {
 
-    static final EndpointTls DEFAULT = new EndpointTls(null, null, null);
-
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
+    private EndpointTls() {}
 
     /** Adds a fault for each invalid value in the manifest. Values in secrets are not checked. */
     static void check(List<MetadataItem> items, ManifestFields clientTls) {
@@ -43,28 +21,19 @@ record EndpointTls(
                 literals.put(value.name(), value.value());
             }
         });
-        EndpointTls tls = of(literals);
-        if (!new EndpointTls(tls.rootCa, null, null).isReadable()) {
+        ClientTls tls = of(literals);
+        if (!new ClientTls(tls.rootCa(), null, null).isReadable()) {
             clientTls.fault(HttpEndpointManifest.ROOT_CA, "cannot be read (expected: X.509 certificates, PEM)");
         }
-        if (!new EndpointTls(null, tls.certificate, tls.privateKey).isReadable()) {
+        if (!new ClientTls(null, tls.certificate(), tls.privateKey()).isReadable()) {
             clientTls.fault(
                     HttpEndpointManifest.CERTIFICATE,
                     "cannot be read with privateKey (expected: an X.509 certificate and its key, unencrypted, PEM)");
         }
     }
 
-    private boolean isReadable() {
-        try {
-            configure(SslContextBuilder.forClient());
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
-    }
-
-    private static EndpointTls of(Map<String, String> values) {
-        return new EndpointTls(
+    private static ClientTls of(Map<String, String> values) {
+        return new ClientTls(
                 values.get(HttpEndpointManifest.ROOT_CA),
                 values.get(HttpEndpointManifest.CERTIFICATE),
                 values.get(HttpEndpointManifest.PRIVATE_KEY));
@@ -76,43 +45,12 @@ record EndpointTls(
      * @param place returns the path of a field, for messages
      * @throws IllegalArgumentException if a value is invalid; the message does not contain it
      */
-    static EndpointTls of(Map<String, String> values, UnaryOperator<String> place) {
-        EndpointTls tls = of(values);
+    static ClientTls of(Map<String, String> values, UnaryOperator<String> place) {
+        ClientTls tls = of(values);
         if (!tls.isReadable()) {
             throw new IllegalArgumentException(place.apply(String.join(", ", values.keySet()))
                     + " cannot be read (expected: X.509 certificates and an unencrypted key, PEM)");
         }
         return tls;
-    }
-
-    /** Adds these settings to a client. Reads the JVM's trust store, so it must not be called on an event loop. */
-    HttpClient apply(HttpClient client) {
-        GenericSslContextSpec<SslContextBuilder> context =
-                Http11SslContextSpec.forClient().configure(this::configure);
-        return client.secure(tls -> tls.sslContext(context).handshakeTimeout(HttpEndpoints.CONNECT_TIMEOUT));
-    }
-
-    private void configure(SslContextBuilder context) {
-        context.protocols(PROTOCOLS);
-        if (rootCa != null) {
-            context.trustManager(stream(rootCa));
-        }
-        if (certificate != null && privateKey != null) {
-            context.keyManager(Pem.privateKey(privateKey), chain(certificate));
-        }
-    }
-
-    private static X509Certificate[] chain(String pem) {
-        try {
-            return CertificateFactory.getInstance("X.509").generateCertificates(stream(pem)).stream()
-                    .map(X509Certificate.class::cast)
-                    .toArray(X509Certificate[]::new);
-        } catch (CertificateException e) {
-            throw new IllegalArgumentException("the certificate cannot be read", e);
-        }
-    }
-
-    private static InputStream stream(String pem) {
-        return new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
     }
 }

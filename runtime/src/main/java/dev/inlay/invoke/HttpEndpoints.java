@@ -5,22 +5,18 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.app.DeferredHttpClient;
 import dev.inlay.app.HttpAppChannel;
 import dev.inlay.component.ResourceValueResolver;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
+import dev.inlay.invoke.internal.ClientTls;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import io.netty.channel.ChannelOption;
 import java.net.URI;
-import java.security.cert.CertPathBuilderException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,15 +36,11 @@ public final class HttpEndpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
 
-    /** Dapr's timeouts for connecting and for the TLS handshake. */
-    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
-
-    private static final Pattern ALERT = Pattern.compile("[Rr]eceived fatal alert: ([a-z_]+)");
-
     private final DeferredHttpClient client = new DeferredHttpClient(
             "inlay-endpoints",
-            created -> created.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()));
-    private final Mono<HttpClient> urlClient = Mono.fromSupplier(() -> EndpointTls.DEFAULT.apply(client.get()))
+            created ->
+                    created.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ClientTls.CONNECT_TIMEOUT.toMillis()));
+    private final Mono<HttpClient> urlClient = Mono.fromSupplier(() -> ClientTls.DEFAULT.apply(client.get()))
             .subscribeOn(Schedulers.boundedElastic())
             .cache();
     private final UnaryOperator<AppChannel> pipeline;
@@ -105,20 +97,9 @@ public final class HttpEndpoints {
         return HttpAppChannel.exchange(client, baseUrl, full)
                 .onErrorMap(error -> new InlayException(
                         InvokeError.FAILED,
-                        InvokeError.FAILED.text(request.appId(), request.verb() + " \"" + url + "\": " + reason(error)),
+                        InvokeError.FAILED.text(
+                                request.appId(), request.verb() + " \"" + url + "\": " + ClientTls.reason(error)),
                         error));
-    }
-
-    /** The reason of a failure. Failed TLS handshakes have Dapr's message. */
-    private static String reason(Throwable error) {
-        String reason = ErrorMessages.of(error);
-        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertPathBuilderException) {
-                return "tls: failed to verify certificate: " + reason;
-            }
-        }
-        Matcher alert = ALERT.matcher(reason);
-        return alert.find() ? "remote error: tls: " + alert.group(1).replace('_', ' ') : reason;
     }
 
     /** Closes the connections after the calls in progress. */

@@ -1,0 +1,176 @@
+package dev.inlay.component.local.binding;
+
+import static dev.inlay.binding.BindingException.invalidRequest;
+
+import dev.inlay.app.DeferredHttpClient;
+import dev.inlay.binding.BindingException;
+import dev.inlay.binding.BindingRequest;
+import dev.inlay.binding.BindingResponse;
+import dev.inlay.binding.OutputBinding;
+import dev.inlay.component.Component;
+import dev.inlay.component.ComponentContext;
+import dev.inlay.component.ComponentMetadata;
+import dev.inlay.error.InlayException;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.invoke.internal.ClientTls;
+import dev.inlay.time.Durations;
+import dev.inlay.time.TimeSource;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.ByteBufFlux;
+import reactor.netty.http.client.HttpClient;
+
+/** Sends each request to one HTTP server, with the operation as its method. */
+final class HttpBinding implements OutputBinding {
+
+    private static final int MAX_REDIRECTS = 10;
+    private static final int MAX_HEADER_BYTES = 64 << 10;
+    private static final int CONCURRENCY = 256;
+    private static final Set<String> REDIRECTS = Set.of("301", "302", "303", "307", "308");
+    private static final Set<HttpMethod> WITH_BODY = Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH);
+
+    private final HttpBindingSettings settings;
+    private final TimeSource time;
+    private final Limiter calls;
+    private final DeferredHttpClient pool;
+    private volatile @Nullable HttpClient client;
+
+    private HttpBinding(ComponentContext context) {
+        this.settings = new HttpBindingSettings(context);
+        this.time = context.time().uncontrolled();
+        this.calls = new Limiter("the calls of binding " + context.name(), CONCURRENCY, QueueLimit.STANDARD);
+        this.pool = new DeferredHttpClient("inlay-binding-" + context.name(), created -> created.option(
+                        ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ClientTls.CONNECT_TIMEOUT.toMillis())
+                .httpResponseDecoder(decoder -> decoder.maxHeaderSize(MAX_HEADER_BYTES)));
+    }
+
+    static Component of(ComponentContext context) {
+        return new HttpBinding(context);
+    }
+
+    @Override
+    public Mono<Void> init() {
+        return Mono.defer(() -> {
+                    client = settings.readTls().apply(pool.get());
+                    // Loads native libraries and reads the files of the resolver, which the first call must not.
+                    return pool.get().warmup();
+                })
+                .subscribeOn(Schedulers.boundedElastic());
+    }
+
+    @Override
+    public List<String> operations() {
+        return List.of("create", "get", "head", "post", "put", "patch", "delete", "options", "trace");
+    }
+
+    @Override
+    public Mono<BindingResponse> invoke(BindingRequest request) {
+        return Mono.defer(() -> {
+            String operation = request.operation();
+            if (!operations().contains(operation)) {
+                throw invalidRequest("invalid operation: " + operation);
+            }
+            HttpMethod method = operation.equals("create")
+                    ? HttpMethod.POST
+                    : HttpMethod.valueOf(operation.toUpperCase(Locale.ROOT));
+            HttpTarget target = settings.target.below(request.metadata().getOrDefault("path", ""));
+            return withTimeout(calls.run(request.data().length, follow(request, method, target, 0)))
+                    .map(response -> checked(request, response));
+        });
+    }
+
+    private Mono<BindingResponse> withTimeout(Mono<BindingResponse> call) {
+        Duration timeout = settings.timeout;
+        return timeout == null
+                ? call
+                : call.timeout(
+                        timeout,
+                        Mono.error(() -> new TimeoutException(address() + " has not responded within "
+                                + Durations.format(timeout) + " (responseTimeout)")),
+                        time.scheduler());
+    }
+
+    private Mono<BindingResponse> follow(BindingRequest request, HttpMethod method, HttpTarget target, int redirects) {
+        return exchange(request, method, target).flatMap(response -> {
+            String status = response.metadata().getOrDefault("statusCode", "");
+            String location = response.metadata().get("Location");
+            HttpTarget next = location != null && REDIRECTS.contains(status) ? target.redirect(location) : null;
+            if (next == null) {
+                return Mono.just(response);
+            }
+            if (redirects == MAX_REDIRECTS) {
+                return Mono.error(BindingException.failed("stopped after 10 redirects", response.metadata()));
+            }
+            boolean keepsMethod = status.equals("307") || status.equals("308") || method.equals(HttpMethod.HEAD);
+            return follow(request, keepsMethod ? method : HttpMethod.GET, next, redirects + 1);
+        });
+    }
+
+    private Mono<BindingResponse> exchange(BindingRequest request, HttpMethod method, HttpTarget target) {
+        HttpClient ready = Objects.requireNonNull(client, "the binding is not initialised");
+        boolean hasBody = WITH_BODY.contains(method);
+        Map<String, String> headers = HttpMetadata.headers(request.metadata(), settings.credentials, hasBody);
+        HttpClient.RequestSender sender = ready.headers(outgoing -> headers.forEach(outgoing::set))
+                .request(method)
+                .uri(target.url());
+        return sender.send(hasBody ? Mono.fromSupplier(() -> Unpooled.wrappedBuffer(request.data())) : Mono.empty())
+                .response((response, body) -> {
+                    Map<String, String> metadata = HttpMetadata.of(response);
+                    return read(body, metadata).map(data -> new BindingResponse(data, metadata));
+                })
+                .single()
+                .onErrorMap(
+                        error -> !(error instanceof BindingException || error instanceof InlayException),
+                        error -> new IOException(method + " " + address() + ": " + ClientTls.reason(error), error));
+    }
+
+    private Mono<byte[]> read(ByteBufFlux body, Map<String, String> metadata) {
+        AtomicLong size = new AtomicLong();
+        return BulkLimits.collectBytes(
+                body.asByteArray().map(ByteBuffer::wrap).doOnNext(piece -> {
+                    if (size.addAndGet(piece.remaining()) > settings.maxResponseBytes) {
+                        throw BindingException.failed(
+                                "the response has more than " + settings.maxResponseBytes
+                                        + " bytes (cure: a larger maxResponseBodySize)",
+                                metadata);
+                    }
+                }),
+                Integer.MAX_VALUE);
+    }
+
+    private BindingResponse checked(BindingRequest request, BindingResponse response) {
+        String wish = request.metadata().getOrDefault("errorIfNot2XX", "");
+        String status = response.metadata().getOrDefault("statusCode", "");
+        if ((wish.isEmpty() ? settings.failsIfNot2xx : ComponentMetadata.isTrue(wish)) && !status.startsWith("2")) {
+            String hint = REDIRECTS.contains(status) ? " (a redirect to another server is not followed)" : "";
+            throw BindingException.failed("received status code " + status + hint, response.metadata());
+        }
+        return response;
+    }
+
+    @Override
+    public String address() {
+        return settings.target.origin();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return Mono.fromRunnable(calls::close).then(pool.close());
+    }
+}

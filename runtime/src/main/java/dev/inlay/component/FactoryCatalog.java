@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class FactoryCatalog {
 
     private static final String FIRST_VERSION = "v1";
+    private static final String NAME_RESOLUTION = "nameresolution";
 
     private final Map<String, Map<String, ComponentFactory>> byTypeAndVersion = new LinkedHashMap<>();
     private final List<ServiceLoader.Provider<ComponentFactorySource>> sources =
@@ -93,9 +94,11 @@ final class FactoryCatalog {
                     "'" + manifest.version() + "' of " + manifest.type() + " is not known (expected: "
                             + oneOf(versions.keySet()) + ")");
         }
+        boolean isOfConfiguration = category(manifest.type()).equals(NAME_RESOLUTION)
+                && manifest.name().equals(manifest.type());
         return new Fault(
                 manifest.source(),
-                prefix + "type",
+                prefix + (isOfConfiguration ? "nameResolution.component" : "type"),
                 "'" + manifest.type() + "' " + typeProblem(manifest.type()),
                 category(manifest.type()).equals("workflow")
                         ? "process component " + manifest.name() + " error: incorrect type " + manifest.type()
@@ -109,7 +112,7 @@ final class FactoryCatalog {
         }
         KnownTypes known = KnownTypes.read();
         String module = known.module(lower(type));
-        if (module != null && types().noneMatch(lower(type)::equals)) {
+        if (module != null) {
             return "is in a module that is not on the class path (expected: the dependency " + module
                     + requirements(type) + ")";
         }
@@ -117,7 +120,9 @@ final class FactoryCatalog {
         String similar = replacement == null ? "" : "a similar type, as " + replacement;
         if (known.isLacking(lower(type))) {
             String waysOut = similar + requirements(type)
-                    + "; or ignoreErrors: true or scopes, if the application can do without it"
+                    + (category(type).equals(NAME_RESOLUTION)
+                            ? "; or none, for the default"
+                            : "; or ignoreErrors: true or scopes, if the application can do without it")
                     + "; or Dapr's own daprd as the sidecar of this application";
             return "is a type of Dapr that Inlay does not have (expected: " + waysOut.replaceFirst("^; or ", "") + ")";
         } else if (known.isRemoved(lower(type))) {

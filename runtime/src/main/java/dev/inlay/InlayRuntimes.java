@@ -391,6 +391,16 @@ public final class InlayRuntimes {
         }
 
         /**
+         * Validates as {@link #build} does, and creates nothing.
+         *
+         * @throws dev.inlay.component.InvalidManifestException with all faults
+         */
+        @InternalApi
+        public void validate() {
+            StartManifests unused = new StartManifests(this, initialManifests());
+        }
+
+        /**
          * Reads and validates all manifests. Blocks, so it must not be called on an event loop.
          *
          * @throws dev.inlay.component.InvalidManifestException with all faults

@@ -5,6 +5,8 @@ import dev.inlay.cli.run.TemplateCheck;
 import dev.inlay.cli.terminal.Folders;
 import dev.inlay.cli.terminal.OutputFormat;
 import dev.inlay.cli.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,20 +14,34 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code inlay doctor}: checks this machine, the running applications, and a template with its manifests. */
+/** {@code inlay doctor}: checks this machine, the running applications, and a template with its manifests; or a whole project. */
 @Command(
         name = "doctor",
         description = "Looks for problems, and says how to solve them.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:Nothing is wrong.", "1:Something is wrong."})
+        exitCodeList = {
+            "0:Nothing is wrong.",
+            "1:Something is wrong.",
+            "3:Nothing is wrong in what was checked, but a part of the project was not."
+        })
 public final class DoctorCommand implements Callable<Integer> {
+
+    private static final int INCOMPLETE = 3;
 
     private final Terminal terminal;
     private final Map<String, String> environment;
     private final Path workingDirectory;
     private final String version;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PROJECT",
+            description = "A folder with a project for Dapr. Says what of it runs with Inlay, and connects to nothing.")
+    private @Nullable Path project;
 
     @Option(
             names = {"-f", "--run-file"},
@@ -50,6 +66,24 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (project != null && runFile != null) {
+            terminal.failure("PROJECT and --run-file exclude each other (expected: one of them)");
+            return ExitCode.USAGE;
+        }
+        List<Finding> findings = project == null ? machine() : project(workingDirectory.resolve(project));
+        if (output.isForHumans()) {
+            findings.forEach(this::print);
+        } else {
+            output.print(
+                    terminal, List.of(), findings.stream().map(Finding::row).toList());
+        }
+        if (findings.stream().anyMatch(finding -> finding.level() == Finding.Level.ERROR)) {
+            return 1;
+        }
+        return findings.stream().allMatch(Finding::isGood) ? 0 : INCOMPLETE;
+    }
+
+    private List<Finding> machine() {
         Path home = Folders.userHome(environment);
         RunRegistry registry = RunRegistry.in(home);
         List<Finding> findings = new ArrayList<>();
@@ -57,13 +91,18 @@ public final class DoctorCommand implements Callable<Integer> {
         findings.add(MachineCheck.disk(home));
         findings.addAll(RunCheck.findings(registry, version, environment));
         findings.addAll(template(registry));
-        if (output.isForHumans()) {
-            findings.forEach(this::print);
-        } else {
-            output.print(
-                    terminal, List.of(), findings.stream().map(Finding::row).toList());
+        return findings;
+    }
+
+    private List<Finding> project(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of(new Finding(folder.normalize() + " is not a folder", "Name the folder of the project"));
         }
-        return findings.stream().allMatch(Finding::isGood) ? 0 : 1;
+        try (SidecarValidator validator = SidecarValidator.start(folder)) {
+            return ProjectCheck.findings(Project.read(folder.toRealPath()), validator, environment);
+        } catch (IOException e) {
+            return List.of(Finding.of(Finding.Level.UNCHECKED, "The project cannot be checked: " + e.getMessage()));
+        }
     }
 
     private List<Finding> template(RunRegistry registry) {
@@ -83,10 +122,12 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private void print(Finding finding) {
-        if (finding.isGood()) {
-            terminal.success(finding.text());
-        } else {
-            terminal.failure(finding.text() + System.lineSeparator() + "    " + finding.cure());
+        String text =
+                finding.text() + (finding.cure().isEmpty() ? "" : System.lineSeparator() + "    " + finding.cure());
+        switch (finding.level()) {
+            case GOOD -> terminal.success(text);
+            case WARNING, UNCHECKED -> terminal.warning(text);
+            case ERROR -> terminal.failure(text);
         }
     }
 }

@@ -1,35 +1,64 @@
 package dev.inlay.cli.doctor;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
  * The result of a check.
  *
  * @param text what is good or wrong
- * @param cure what the user can do, in one line; empty if nothing is wrong
+ * @param cure what the user can do, in one line; empty if nothing is wrong, or if other findings say it
  */
-record Finding(String text, String cure) {
+record Finding(Level level, String text, String cure) {
 
     private static final String EXPECTED = " (expected: ";
 
+    enum Level {
+        GOOD,
+        /** It runs, but perhaps not as intended. */
+        WARNING,
+        /** It is not known whether it runs. */
+        UNCHECKED,
+        ERROR
+    }
+
+    /** Creates an error. */
+    Finding(String text, String cure) {
+        this(Level.ERROR, text, cure);
+    }
+
     static Finding good(String text) {
+        return new Finding(Level.GOOD, text, "");
+    }
+
+    /** Creates an error whose reasons are findings of their own. */
+    static Finding error(String text) {
         return new Finding(text, "");
     }
 
-    /** Creates a finding from the message of a problem, which usually ends with what is expected. */
+    /** Creates an error from the message of a problem, which usually ends with what is expected. */
     static Finding of(String message) {
+        Finding error = of(Level.ERROR, message);
+        return error.cure.isEmpty()
+                ? new Finding(message, "Correct the file, or start the service that it names")
+                : error;
+    }
+
+    /** Creates a finding from a message. It has a cure if the message ends with what is expected. */
+    static Finding of(Level level, String message) {
         int end = message.lastIndexOf(EXPECTED);
         return end < 0
-                ? new Finding(message, "Correct the file, or start the service that it names")
+                ? new Finding(level, message, "")
                 : new Finding(
+                        level,
                         message.substring(0, end),
                         "Expected: "
                                 + message.substring(end + EXPECTED.length()).replaceFirst("\\)$", ""));
     }
 
     boolean isGood() {
-        return cure.isEmpty();
+        return level == Level.GOOD || level == Level.WARNING;
     }
 
     /** The values for programs. */
@@ -38,6 +67,7 @@ record Finding(String text, String cure) {
         row.put("OK", isGood());
         row.put("TEXT", text);
         row.put("CURE", cure);
+        row.put("LEVEL", level.name().toLowerCase(Locale.ROOT));
         return row;
     }
 }

@@ -26,6 +26,16 @@ class DoctorCommandTests {
     }
 
     @Test
+    void aProjectThatCannotBeCheckedEndsWithThree() {
+        CommandLineCase.Result withoutSidecar = doctor("doctor", ".");
+
+        assertThat(withoutSidecar.exitCode()).isEqualTo(3);
+        assertThat(withoutSidecar.output()).contains("the sidecar has not been built");
+        assertThat(doctor("doctor", "nowhere").exitCode()).isEqualTo(1);
+        assertThat(doctor("doctor", ".", "-f", ".").exitCode()).isEqualTo(2);
+    }
+
+    @Test
     void aProblemIsPrintedWithItsCureAndTheExitCodeIsOne() throws IOException {
         Files.writeString(folder.resolve("dapr.yaml"), "version: 1\napps: []\n");
 
@@ -36,6 +46,7 @@ class DoctorCommandTests {
                 """);
         assertThat(doctor("doctor", "-o", "json").output())
                 .endsWith(",{\"ok\":false,\"text\":\"dapr.yaml:2  apps: No apps to run\","
-                        + "\"cure\":\"Expected: at least one application\"}]" + System.lineSeparator());
+                        + "\"cure\":\"Expected: at least one application\",\"level\":\"error\"}]"
+                        + System.lineSeparator());
     }
 }

@@ -3,12 +3,16 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
+import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.spring.internal.binding.BindingMethods;
+import dev.inlay.spring.internal.binding.ControllerRoutes;
 import dev.inlay.spring.job.JobMethods;
 import dev.inlay.spring.lifecycle.DeclaredJobsLifecycle;
 import dev.inlay.spring.method.BeanMethodRegistrar;
 import dev.inlay.spring.topic.TopicMethods;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,7 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for methods with {@link dev.inlay.job.Job @Job} and
+ * {@link AutoConfiguration Auto-configuration} for methods with {@link dev.inlay.job.Job @Job}, {@link dev.inlay.binding.Binding @Binding} and
  * {@link dev.inlay.pubsub.Topic @Topic}.
  */
 @AutoConfiguration(after = InlayAutoConfiguration.class)
@@ -41,9 +45,27 @@ public class InlayMethodAutoConfiguration {
     }
 
     @Bean
+    static BindingMethods inlayBindingMethods(ConfigurableListableBeanFactory beans) {
+        return new BindingMethods(beans);
+    }
+
+    @Bean
+    static SmartInitializingSingleton inlayBindingRoutes(
+            ConfigurableListableBeanFactory beans,
+            ObjectProvider<InlayRuntime> runtime,
+            ObjectProvider<AppChannel> application) {
+        return () -> {
+            if (application.getIfUnique() != null) {
+                runtime.getObject().client(BindingRegistry.class).routes(new ControllerRoutes(beans, basePath(beans)));
+            }
+        };
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     static BeanMethodRegistrar inlayBeanMethodRegistrar(
             JobMethods jobs,
+            BindingMethods bindings,
             ConfigurableListableBeanFactory beans,
             Environment environment,
             ObjectProvider<InlayRuntime> runtime,
@@ -54,6 +76,7 @@ public class InlayMethodAutoConfiguration {
                 runtime,
                 List.of(
                         jobs,
+                        bindings,
                         new TopicMethods(
                                 beans::resolveEmbeddedValue, basePath(beans), application, environment, beans)));
     }

@@ -28,6 +28,17 @@ record EventValidation(BeanFactory beans) {
         if (parameter == null) {
             return handler;
         }
+        EventValidator validator = validator(method, parameter);
+        if (validator == null) {
+            return handler;
+        }
+        return isEndpoint
+                ? new OfEndpoint(handler, method, validator, parameter, beans.getBean(JsonCodec.class))
+                : new OfMethod(handler, method, validator, !isBulk && !parameter.isCloudEvent());
+    }
+
+    /** Null, and a warning, if the application has no validator. */
+    @Nullable EventValidator validator(BeanMethod method, ValidatedParameter parameter) {
         boolean hasApi = ClassUtils.isPresent("jakarta.validation.Validator", EventValidation.class.getClassLoader());
         EventValidator validator = hasApi ? EventValidator.of(beans, method, parameter) : null;
         if (validator == null) {
@@ -35,11 +46,8 @@ record EventValidation(BeanFactory beans) {
                     "The events of {} are not validated: there is no primary bean of type jakarta.validation.Validator"
                             + " (cure: add spring-boot-starter-validation)",
                     method);
-            return handler;
         }
-        return isEndpoint
-                ? new OfEndpoint(handler, method, validator, parameter, beans.getBean(JsonCodec.class))
-                : new OfMethod(handler, method, validator, !isBulk && !parameter.isCloudEvent());
+        return validator;
     }
 
     private record OfMethod(EventHandler handler, BeanMethod method, EventValidator validator, boolean takesData)

@@ -1,0 +1,90 @@
+package dev.inlay.spring.internal.binding;
+
+import dev.inlay.binding.Binding;
+import dev.inlay.binding.internal.BindingData;
+import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.GuardedCodec;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.DropEventException;
+import dev.inlay.spring.method.BeanMethod;
+import dev.inlay.spring.method.InvalidMethodException;
+import dev.inlay.spring.topic.DataValidation;
+import java.lang.reflect.Type;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import reactor.core.publisher.Mono;
+
+/** Calls a method with {@link Binding @Binding} with the data and the metadata of an event. */
+final class BindingMethod implements BindingRegistry.Handler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BindingMethod.class);
+
+    private final String binding;
+    private final BeanMethod method;
+    private final JsonCodec json;
+    private final DataValidation validation;
+
+    /** Bytes if there is no parameter for the data, so that they are not converted. */
+    private final Type dataType;
+
+    /** @throws InvalidMethodException if a parameter is for nothing that an event has */
+    BindingMethod(String binding, BeanMethod method, BeanFactory beans) {
+        List<Type> forData = method.parameters().stream()
+                .filter(type -> type != MessageHeaders.class)
+                .toList();
+        if (forData.size() > 1) {
+            throw new InvalidMethodException(
+                    method,
+                    Binding.class,
+                    "has " + forData.size()
+                            + " parameters for the data (expected: at most one, and one of type MessageHeaders if you"
+                            + " need it)");
+        }
+        this.binding = binding;
+        this.method = method;
+        this.json = new GuardedCodec(beans.getBean(JsonCodec.class));
+        this.validation = DataValidation.of(beans, method);
+        this.dataType = forData.isEmpty() ? byte[].class : forData.get(0);
+    }
+
+    @Override
+    public Mono<Void> handle(byte[] data, MessageHeaders metadata) {
+        return Mono.defer(() -> call(read(data), metadata))
+                .onErrorResume(
+                        DropEventException.class,
+                        dropped -> Mono.fromRunnable(() -> LOG.warn(
+                                "An event of binding {} is not delivered again: {}",
+                                binding,
+                                ErrorMessages.of(dropped))));
+    }
+
+    private @Nullable Object read(byte[] data) {
+        try {
+            Object value = BindingData.decode(data, dataType, json);
+            if (value == null && dataType instanceof Class<?> type && type.isPrimitive()) {
+                throw new DropEventException("it has no data");
+            }
+            return value;
+        } catch (CodecException unreadable) {
+            // The message of a parser quotes the payload.
+            throw new DropEventException(
+                    "its data cannot be read as " + dataType.getTypeName()
+                            + " (cure: a parameter of type String or byte[])",
+                    unreadable);
+        }
+    }
+
+    private Mono<Void> call(@Nullable Object value, MessageHeaders metadata) {
+        return validation
+                .check(value)
+                .then(Mono.defer(() -> method.call(method.parameters().stream()
+                        .map(type -> type == MessageHeaders.class ? metadata : value)
+                        .toArray())));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.inlay.spring.internal.binding;
+
+import dev.inlay.binding.internal.BindingRegistry;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.stereotype.Controller;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the method of a controller that takes POST requests at the route of a binding. Paths are compared as text, so a method with a
+ * variable or a wildcard gets no events. Asking with OPTIONS would not do: Spring also responds for those and for other verbs, and Spring
+ * Security may refuse the question.
+ *
+ * @param basePath that of all endpoints, with placeholders
+ */
+public record ControllerRoutes(ConfigurableListableBeanFactory beans, String basePath)
+        implements BindingRegistry.Routes {
+
+    /** By name, because applications without a web server do not have the class. */
+    private static final String MAPPING = "org.springframework.web.bind.annotation.RequestMapping";
+
+    static boolean isEndpoint(Method method) {
+        return mapping(method).isPresent();
+    }
+
+    /** A route may begin with the base path, as it must for a sidecar. */
+    @Override
+    public @Nullable String path(String route) {
+        String wanted = join("", route);
+        String base = String.valueOf(beans.resolveEmbeddedValue(basePath));
+        return Arrays.stream(beans.getBeanNamesForAnnotation(Controller.class))
+                .flatMap(bean -> Stream.ofNullable(beans.getType(bean, false)))
+                .flatMap(type -> postPaths(ClassUtils.getUserClass(type)))
+                .filter(path -> path.equals(wanted) || join(base, path).equals(wanted))
+                .map(path -> join(base, path))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Stream<String> postPaths(Class<?> controller) {
+        return Arrays.stream(
+                        ReflectionUtils.getUniqueDeclaredMethods(controller, ReflectionUtils.USER_DECLARED_METHODS))
+                .map(ControllerRoutes::mapping)
+                .filter(mapping -> mapping.isPresent() && takesPost(mapping))
+                .flatMap(this::paths)
+                .flatMap(path -> paths(mapping(controller)).map(prefix -> join(prefix, path)));
+    }
+
+    private static boolean takesPost(MergedAnnotation<?> mapping) {
+        Object[] verbs = mapping.getValue("method", Object[].class).orElse(new Object[0]);
+        return verbs.length == 0
+                || Arrays.stream(verbs).anyMatch(verb -> verb.toString().equals("POST"));
+    }
+
+    private Stream<String> paths(MergedAnnotation<?> mapping) {
+        String[] paths = mapping.isPresent() ? mapping.getStringArray("path") : new String[0];
+        return paths.length == 0
+                ? Stream.of("")
+                : Arrays.stream(paths).map(path -> String.valueOf(beans.resolveEmbeddedValue(path)));
+    }
+
+    private static MergedAnnotation<?> mapping(AnnotatedElement element) {
+        return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).get(MAPPING);
+    }
+
+    private static String join(String prefix, String path) {
+        return ("/" + prefix + (path.isEmpty() ? "" : "/" + path)).replaceAll("/+", "/");
+    }
+}

@@ -1,6 +1,7 @@
 package dev.inlay.test;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.spring.test.TestEvents;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ final class ApplicationReset {
     private final TestComponents components;
     private final TestFaults faults;
     private final TestEvents events;
+    private final TestBindings bindings;
     private @Nullable Instant start;
 
     ApplicationReset(
@@ -23,12 +25,14 @@ final class ApplicationReset {
             VirtualScheduler scheduler,
             TestComponents components,
             TestFaults faults,
-            TestEvents events) {
+            TestEvents events,
+            TestBindings bindings) {
         this.runtime = runtime;
         this.scheduler = scheduler;
         this.components = components;
         this.faults = faults;
         this.events = events;
+        this.bindings = bindings;
     }
 
     /** The first call takes the snapshot that later ones restore. */
@@ -50,7 +54,11 @@ final class ApplicationReset {
         } else {
             resetRuntime(Mono.fromRunnable(() -> scheduler.setInstant(restored)).then(components.restoreSnapshot()));
         }
+        // A schedule goes on from the time that has been set back.
+        runtime.client(BindingRegistry.class).restart();
+        awaitIdle();
         events.clear();
+        bindings.clear();
         scheduler.beginTest();
     }
 

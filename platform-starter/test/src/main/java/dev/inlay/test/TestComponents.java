@@ -1,5 +1,6 @@
 package dev.inlay.test;
 
+import dev.inlay.binding.BindingComponent;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -26,10 +27,12 @@ final class TestComponents {
 
     private final VirtualScheduler scheduler;
     private final TestFaults faults;
+    private final TestBindings bindings;
     private final Map<String, StoreSnapshot> stores = new ConcurrentHashMap<>();
     private final Map<String, InMemoryLockStore> lockStores = new ConcurrentHashMap<>();
 
-    TestComponents(VirtualScheduler scheduler, TestFaults faults) {
+    TestComponents(VirtualScheduler scheduler, TestFaults faults, TestBindings bindings) {
+        this.bindings = bindings;
         this.scheduler = scheduler;
         this.faults = faults;
     }
@@ -64,6 +67,9 @@ final class TestComponents {
     }
 
     private Component create(ComponentFactory factory, ComponentContext context) {
+        if (factory.type().startsWith("bindings.")) {
+            return fake(factory, context);
+        }
         // By class, not by type: a factory of the application may use the same type for a real store.
         boolean isInMemory = factory instanceof InMemoryStateStoreFactory
                 || factory instanceof InMemoryBrokerFactory
@@ -84,6 +90,17 @@ final class TestComponents {
         return new FailingComponent(
                         component, context.name(), faults.register(context.name()), scheduler, isInMemory, onInit)
                 .proxy();
+    }
+
+    private Component fake(ComponentFactory factory, ComponentContext context) {
+        String name = context.name();
+        return new FakeBinding(
+                (BindingComponent) factory.create(context),
+                factory.type().equals("bindings.cron"),
+                name,
+                bindings.register(name),
+                faults.register(name),
+                scheduler);
     }
 
     private static ComponentContext withRealTime(ComponentContext context) {

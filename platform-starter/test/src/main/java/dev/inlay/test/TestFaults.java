@@ -8,12 +8,12 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Makes state stores, lock stores and brokers unavailable in a test with {@link InlayTest} or {@link AutoConfigureInlay}, whether they are in
+ * Makes state stores, lock stores, brokers and bindings unavailable in a test with {@link InlayTest} or {@link AutoConfigureInlay}, whether they are in
  * memory or not. A call that fails does not reach the component; resiliency policies apply to it. Faults end with the test.
  * Thread-safe.
  *
- * <p>The methods take the name of a component, as {@code statestore}, and throw {@link IllegalArgumentException} if it is neither a
- * store nor a broker.
+ * <p>The methods take the name of a component, as {@code statestore}, and throw {@link IllegalArgumentException} if it is none of
+ * these.
  */
 public final class TestFaults {
 
@@ -21,7 +21,7 @@ public final class TestFaults {
 
     TestFaults() {}
 
-    /** Lets all calls fail until {@link #recover}. A broker also delivers no events until then. */
+    /** Lets all calls fail until {@link #recover}. A broker or cron binding also delivers no events until then. */
     public void fail(String component) {
         find(component).begin();
     }
@@ -42,7 +42,7 @@ public final class TestFaults {
     private Fault find(String component) {
         Fault fault = faults.get(component);
         if (fault == null) {
-            throw new IllegalArgumentException("there is no state store, lock store or broker '" + component
+            throw new IllegalArgumentException("there is no state store, lock store, broker or binding '" + component
                     + "' (expected: one of " + String.join(", ", new TreeSet<>(faults.keySet())) + ")");
         }
         return fault;

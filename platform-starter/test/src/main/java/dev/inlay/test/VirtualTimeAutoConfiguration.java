@@ -1,6 +1,7 @@
 package dev.inlay.test;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.test.TestEvents;
 import dev.inlay.test.StartTimeCustomizerFactory.StartTime;
@@ -73,8 +74,13 @@ class VirtualTimeAutoConfiguration {
     }
 
     @Bean
-    TestComponents inlayTestComponents(VirtualTime time, TestFaults faults) {
-        return new TestComponents(time.scheduler(), faults);
+    TestBindings inlayTestBindings(ObjectProvider<InlayRuntime> runtime, JsonCodec json) {
+        return new TestBindings(runtime, json);
+    }
+
+    @Bean
+    TestComponents inlayTestComponents(VirtualTime time, TestFaults faults, TestBindings bindings) {
+        return new TestComponents(time.scheduler(), faults, bindings);
     }
 
     @Bean
@@ -84,8 +90,13 @@ class VirtualTimeAutoConfiguration {
 
     @Bean
     ApplicationReset inlayApplicationReset(
-            VirtualTime time, InlayRuntime runtime, TestComponents components, TestFaults faults, TestEvents events) {
-        return new ApplicationReset(runtime, time.scheduler(), components, faults, events);
+            VirtualTime time,
+            InlayRuntime runtime,
+            TestComponents components,
+            TestFaults faults,
+            TestEvents events,
+            TestBindings bindings) {
+        return new ApplicationReset(runtime, time.scheduler(), components, faults, events, bindings);
     }
 
     @Bean

@@ -15,13 +15,20 @@ abstract class PluggableComponent implements Component {
     final ComponentContext context;
     final ProcessConnection process;
     private final ComponentSocket socket;
+    private final MethodDescriptor<PingRequest, PingResponse> ping;
 
     /** @param ping the method of this name of the category's service */
     PluggableComponent(
             ComponentContext context, ComponentSocket socket, MethodDescriptor<PingRequest, PingResponse> ping) {
         this.context = context;
         this.socket = socket;
-        this.process = new ProcessConnection(socket, context.name(), ping, this::initialise);
+        this.ping = ping;
+        this.process = new ProcessConnection(socket, context.name(), this::pingMethod, this::initialise);
+    }
+
+    /** That of a service which the process has. */
+    MethodDescriptor<PingRequest, PingResponse> pingMethod() {
+        return ping;
     }
 
     /** Initialises the component in its process, after each start of the process. */

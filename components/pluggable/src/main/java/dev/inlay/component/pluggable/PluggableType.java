@@ -19,7 +19,8 @@ record PluggableType(String text, Category category, String name) {
     enum Category {
         STATE("state", PluggableStateStore::new),
         SECRETS("secretstores", PluggableSecretStore::new),
-        PUBSUB("pubsub", PluggableMessageBroker::new);
+        PUBSUB("pubsub", PluggableMessageBroker::new),
+        BINDINGS("bindings", PluggableBinding::new);
 
         private final String text;
         private final BiFunction<ComponentContext, ComponentSocket, Component> factory;

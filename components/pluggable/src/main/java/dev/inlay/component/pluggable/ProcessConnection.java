@@ -11,6 +11,7 @@ import io.grpc.MethodDescriptor;
 import java.net.ConnectException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -26,7 +27,7 @@ final class ProcessConnection {
 
     private final ComponentSocket socket;
     private final String instance;
-    private final MethodDescriptor<PingRequest, PingResponse> ping;
+    private final Supplier<MethodDescriptor<PingRequest, PingResponse>> ping;
     private final Function<Channel, Mono<Void>> initialisation;
     private final AtomicReference<@Nullable ManagedChannel> current = new AtomicReference<>();
     private final AtomicReference<@Nullable Mono<ManagedChannel>> attempt = new AtomicReference<>();
@@ -43,7 +44,7 @@ final class ProcessConnection {
     ProcessConnection(
             ComponentSocket socket,
             String instance,
-            MethodDescriptor<PingRequest, PingResponse> ping,
+            Supplier<MethodDescriptor<PingRequest, PingResponse>> ping,
             Function<Channel, Mono<Void>> initialisation) {
         this.socket = socket;
         this.instance = instance;
@@ -71,7 +72,8 @@ final class ProcessConnection {
     }
 
     Mono<Void> ping() {
-        return call(ping, PingRequest.getDefaultInstance()).then();
+        return call(channel -> ReactiveCalls.unary(channel, ping.get(), PingRequest.getDefaultInstance()))
+                .then();
     }
 
     /** All calls that find no connection share one attempt to open it, which is cancelled with the last of them. */
@@ -104,7 +106,7 @@ final class ProcessConnection {
         // The process may have closed a connection that was idle, and goes on with what it has initialised.
         boolean isSameProcess = creation.equals(initialised);
         return (isSameProcess
-                        ? ReactiveCalls.unary(channel, ping, PingRequest.getDefaultInstance())
+                        ? ReactiveCalls.unary(channel, ping.get(), PingRequest.getDefaultInstance())
                                 .then()
                         : initialisation.apply(channel))
                 .onErrorMap(failure -> ProcessFailures.ofInitialisation(failure, socket))

@@ -33,7 +33,7 @@ class PluggableComponentSourceTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"state", "state.", "bindings.acme", "nameresolution.acme", "state.../acme", "state.a/b"})
+    @ValueSource(strings = {"state", "state.", "lock.acme", "nameresolution.acme", "state.../acme", "state.a/b"})
     void otherTypesAreLeftAlone(String type) {
         assertThat(source(folder).find(type)).isNull();
         assertThat(source(folder).requirement(type)).isNull();

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param api the ports of the API
  * @param application the connection to the application; its port is 0 if the application receives no calls
  * @param skippedInitEndpoints the endpoints of the application that are not called at the start
+ * @param bindingProbeTimeout how long the application may take to say whether it wants an input binding
  * @param controlPlane the control plane; null if there is none
  * @param placement who places actors
  * @param placementTimeout how long a step of a change of placement may take
@@ -29,6 +30,7 @@ record SidecarOptions(
         ApiOptions api,
         AppOptions application,
         Set<InitEndpoint> skippedInitEndpoints,
+        Duration bindingProbeTimeout,
         Metrics metrics,
         @Nullable ControlPlaneOptions controlPlane,
         ServiceAddresses placement,

@@ -94,6 +94,7 @@ final class SidecarOptionsReader {
                 api,
                 application,
                 skippedInitEndpoints(),
+                flags.duration("app-binding-options-timeout"),
                 metrics(),
                 controlPlane,
                 ServiceAddresses.parse(flags.text("placement-host-address")),

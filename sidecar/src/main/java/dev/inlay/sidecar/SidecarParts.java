@@ -11,6 +11,7 @@ import dev.inlay.app.AppChannels;
 import dev.inlay.app.AppConnection;
 import dev.inlay.app.AppOptions;
 import dev.inlay.app.AppOptions.HealthCheck;
+import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Manifests;
@@ -90,6 +91,7 @@ record SidecarParts(
                 .telemetry(observability.telemetry())
                 .metrics(observability.metrics())
                 .build();
+        runtime.client(BindingRegistry.class).probeTimeout(options.bindingProbeTimeout());
         ApiBackend backend = runtime.api(context.shutdown);
         Pipelines pipelines = Pipelines.of(configuration.manifest(), backend.components());
         ApiServers heads = ApiServers.of(

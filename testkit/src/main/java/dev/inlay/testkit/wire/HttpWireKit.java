@@ -34,6 +34,7 @@ public abstract class HttpWireKit {
             "publish.wire",
             "invoke.wire",
             "secrets.wire",
+            "bindings.wire",
             "runtime.wire",
             "unconfigured.wire",
             "jobs.wire",

@@ -1,0 +1,82 @@
+package dev.inlay.binding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.codec.TypeRef;
+import dev.inlay.metadata.RuntimeMetadata;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+
+/** Calls of output bindings. */
+class BindingClientTests extends BindingFixture {
+
+    record Order(int id) {}
+
+    private BlockingBindingClient client(String manifests) throws IOException {
+        return start(manifests).client(BindingClient.class).blocking();
+    }
+
+    @Test
+    void bytesAndTextAreSentAsTheyAreAndOtherValuesAsJson() throws IOException {
+        BlockingBindingClient client = client(binding("queue", ""));
+
+        assertThat(client.invoke("queue", "create", new byte[] {-1, 0}).bytes()).containsExactly(-1, 0);
+        assertThat(client.invoke("queue", "create", "grüß \"dich\"").text()).isEqualTo("grüß \"dich\"");
+        assertThat(client.invoke("queue", "create", null).as(Order.class)).isNull();
+        BindingResult result = client.invoke("queue", "create", List.of(new Order(1)), Map.of("key", "a"));
+        assertThat(result.text()).isEqualTo("[{\"id\":1}]");
+        assertThat(result.as(new TypeRef<List<Order>>() {})).containsExactly(new Order(1));
+        assertThat(result.metadata()).containsExactly(entry("key", "a"));
+
+        responder = request -> Mono.empty();
+        assertThat(client.invoke("queue", "create", "a").bytes()).isEmpty();
+    }
+
+    @Test
+    void wrongCallsAreRefusedWithTheirCause() throws IOException {
+        BlockingBindingClient client = client(binding("queue", "") + binding("in", "{name: direction, value: input}"));
+
+        assertThatThrownBy(() -> client.invoke("queue", "delete", null))
+                .hasMessage("error invoking output binding queue: binding queue does not support operation delete."
+                        + " supported operations:create get");
+        assertThatThrownBy(() -> client.invoke("qeue", "get", null))
+                .hasMessageContainingAll("couldn't find output binding qeue", "queue");
+        assertThatThrownBy(() -> client.invoke("in", "get", null))
+                .hasMessageEndingWith("couldn't find output binding in: its direction is 'input' (expected: output)");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aPolicyRetriesFailuresButNotInvalidRequests() throws IOException {
+        BlockingBindingClient client = client(binding("queue", "") + retries("outbound"));
+
+        responder = request -> Mono.error(BindingException.failed("busy", Map.of("statusCode", "503")));
+        assertThatThrownBy(() -> client.invoke("queue", "get", null))
+                .isInstanceOfSatisfying(BindingCallException.class, error -> {
+                    assertThat(error.metadata()).containsExactly(entry("statusCode", "503"));
+                    assertThat(error.isInvalidRequest()).isFalse();
+                });
+        assertThat(requests).hasSize(3);
+
+        responder = request -> Mono.error(BindingException.invalidRequest("no key"));
+        assertThatThrownBy(() -> client.invoke("queue", "get", null))
+                .isInstanceOfSatisfying(BindingCallException.class, error -> assertThat(error.isInvalidRequest())
+                        .isTrue());
+        assertThat(requests).hasSize(4);
+    }
+
+    @Test
+    void theMetadataApiListsTheDirections() throws IOException {
+        InlayRuntime runtime = start(binding("both", "") + binding("out", "{name: Direction, value: ' Output'}"));
+
+        assertThat(runtime.api(() -> {}).metadata().get().components())
+                .extracting(RuntimeMetadata.LoadedComponent::capabilities)
+                .containsExactly(List.of("INPUT_BINDING", "OUTPUT_BINDING"), List.of("OUTPUT_BINDING"));
+    }
+}

@@ -75,6 +75,7 @@
     <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <zipkin-model.version>2.27.1</zipkin-model.version>
     <re2j.version>1.8</re2j.version>
+    <hivemq-mqtt-client.version>1.4.2</hivemq-mqtt-client.version>
     <dnsjava.version>3.6.4</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.84</bouncycastle.version>

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.component.mqtt;
+
+import org.jspecify.annotations.NullMarked;

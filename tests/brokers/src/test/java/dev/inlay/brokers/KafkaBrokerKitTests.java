@@ -4,29 +4,16 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.kafka.KafkaServer;
 import dev.inlay.testkit.pubsub.MessageBrokerKit;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The Kafka component passes the compatibility kit. */
+@ExtendWith(SharedKafka.class)
 class KafkaBrokerKitTests extends MessageBrokerKit {
 
-    private static @Nullable KafkaServer server;
+    private final KafkaServer server;
 
-    @BeforeAll
-    static void startServer(@TempDir Path folder) throws IOException {
-        server = KafkaServer.start(folder, "num.partitions=3");
-    }
-
-    @AfterAll
-    static void stopServer() {
-        if (server != null) {
-            server.close();
-        }
+    KafkaBrokerKitTests(KafkaServer server) {
+        this.server = server;
     }
 
     @Override
@@ -43,7 +30,7 @@ class KafkaBrokerKitTests extends MessageBrokerKit {
     @Override
     protected MessageBroker createBroker() {
         return TestManifest.of("pubsub.kafka")
-                .with("brokers", Objects.requireNonNull(server).address())
+                .with("brokers", server.address())
                 .with("authType", "none")
                 .create(MessageBroker.class);
     }

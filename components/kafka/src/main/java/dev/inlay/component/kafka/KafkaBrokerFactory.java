@@ -25,13 +25,19 @@ public final class KafkaBrokerFactory implements ComponentFactory {
 
     @Override
     public Component create(ComponentContext context) {
+        return new KafkaBroker(context.time(), settings(context));
+    }
+
+    /** Also warns of the fields that have no effect. */
+    static KafkaSettings settings(ComponentContext context) {
         KafkaSettings settings = new KafkaSettings(context);
         if (!settings.ignored().isEmpty()) {
             LOG.warn(
-                    "{}: these metadata fields have no effect: {} (see pubsub.kafka in the reference of component types)",
+                    "{}: these metadata fields have no effect: {} (see {} in the reference of component types)",
                     context.displayName(),
-                    String.join(", ", settings.ignored()));
+                    String.join(", ", settings.ignored()),
+                    context.type());
         }
-        return new KafkaBroker(context.time(), settings);
+        return settings;
     }
 }

@@ -176,6 +176,10 @@ final class KafkaSettings {
                 .toList();
     }
 
+    boolean retries() {
+        return redelivery.retries();
+    }
+
     RecordFormat format() {
         return format;
     }

@@ -12,7 +12,6 @@ import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,13 +42,21 @@ final class Consumption {
 
     private static final Duration TICK = Duration.ofSeconds(2);
 
-    /** What a subscription consists of. */
+    /**
+     * What a subscription consists of.
+     *
+     * @param prefetch how many unsettled messages the server gives to one consumer
+     * @param metadata reads that of a message
+     */
     record Setup(
             Topology topology,
             RabbitPublisher publisher,
             TimeSource time,
             QueuePlan queue,
             SubscribeRequest request,
+            DeliverySettings delivery,
+            int prefetch,
+            BiFunction<Envelope, BasicProperties, Map<String, String>> metadata,
             MessageHandler handler) {}
 
     private final Setup setup;
@@ -78,8 +86,8 @@ final class Consumption {
         this.previous = previous;
         this.connection = setup.topology().connection();
         this.settings = setup.topology().settings();
-        this.delivery = settings.delivery(setup.request());
-        this.prefetch = Math.max(previous == null ? 0 : previous.nextPrefetch, settings.prefetch(delivery));
+        this.delivery = setup.delivery();
+        this.prefetch = Math.max(previous == null ? 0 : previous.nextPrefetch, setup.prefetch());
         this.handling =
                 new Handling(settings, setup.request(), setup.handler(), setup.time(), this::settle, this::changed);
         this.engine = new DeliveryEngine<>(
@@ -200,8 +208,8 @@ final class Consumption {
             unsettled().renew(settings.consumerTimeout().multipliedBy(4).dividedBy(5));
         }
         // A larger prefetch suited the messages that failed; later ones may be larger.
-        if (wasBlocked && prefetch > settings.prefetch(delivery) && engine.held() == 0) {
-            restart(settings.prefetch(delivery));
+        if (wasBlocked && prefetch > setup.prefetch() && engine.held() == 0) {
+            restart(setup.prefetch());
         }
         // Also for a key whose handler is slow, and has not failed.
         fetchMore();
@@ -228,7 +236,7 @@ final class Consumption {
             widen();
             return;
         }
-        int count = Math.min(settings.prefetch(delivery), engine.room());
+        int count = Math.min(setup.prefetch(), engine.room());
         if (count > 0) {
             // The full consumer gets nothing meanwhile, since only this thread settles. So the order is kept.
             String full = consumer;
@@ -253,14 +261,7 @@ final class Consumption {
     }
 
     private void received(String receiver, Envelope envelope, BasicProperties properties, byte[] body) {
-        Map<String, String> metadata =
-                MessageProperties.read(envelope.getRoutingKey(), properties, settings.showsProperties());
-        if (setup.request().group().equals(Subscription.DEAD_LETTER_GROUP)) {
-            metadata.put(MessageProperties.REPLAYED, "true");
-        } else if (MessageProperties.isDeadLetter(metadata)) {
-            // It is the key in the first topic, and only for the replay.
-            metadata.remove(MessageProperties.ROUTING_KEY);
-        }
+        Map<String, String> metadata = setup.metadata().apply(envelope, properties);
         BrokerMessage message = new BrokerMessage(setup.request().topic(), body, metadata);
         Entry entry = unsettled().add(receiver, envelope.getDeliveryTag(), envelope.isRedeliver(), message);
         if (entry == null) {

@@ -2,10 +2,12 @@ package dev.inlay.component.rabbitmq;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.LongString;
 import dev.inlay.internal.event.BinaryMode;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.Durations;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Date;
@@ -13,7 +15,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,29 +75,58 @@ final class MessageProperties {
             String type = BinaryMode.contentType(metadata);
             properties.contentType(type.isEmpty() ? null : type);
         }
-        Duration ttl = settings.ttl();
+        Duration ttl = apply(metadata, properties, settings.ttl(), MessageProperties::leaveOut);
+        return properties.expiration(isDeadLetter ? null : expiration(ttl)).build();
+    }
+
+    /**
+     * Those of a request to a binding, all of whose metadata are headers, too.
+     *
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    static BasicProperties ofBinding(Map<String, String> metadata, String contentType) {
+        BasicProperties.Builder properties = new BasicProperties.Builder()
+                .contentType(contentType)
+                .deliveryMode(PERSISTENT)
+                .headers(new HashMap<>(metadata));
+        Duration ttl = apply(metadata, properties, null, entry -> {
+            throw new IllegalArgumentException("the metadata '" + entry.getKey() + "' is '" + entry.getValue()
+                    + "' (expected: a whole number, and for a time to live a positive one or a duration)");
+        });
+        return properties.expiration(expiration(ttl)).build();
+    }
+
+    /** Sets the properties that the metadata name, and returns the time to live. */
+    private static @Nullable Duration apply(
+            Map<String, String> metadata,
+            BasicProperties.Builder properties,
+            @Nullable Duration defaultTtl,
+            Consumer<Map.Entry<String, String>> onInvalid) {
+        Duration ttl = defaultTtl;
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
             String value = entry.getValue();
             if (value.isEmpty()) {
                 continue;
             }
-            switch (entry.getKey().toLowerCase(Locale.ROOT)) {
-                case "contenttype" -> properties.contentType(value);
-                case "messageid" -> properties.messageId(value);
-                case "correlationid" -> properties.correlationId(value);
-                case "type" -> properties.type(value);
-                case "priority" -> properties.priority(parse(entry, MessageProperties::priority));
-                case "ttl", "ttlinseconds" -> {
-                    Duration own = parse(entry, MessageProperties::ttl);
-                    ttl = own == null ? ttl : own;
+            try {
+                switch (entry.getKey().toLowerCase(Locale.ROOT)) {
+                    case "contenttype" -> properties.contentType(value);
+                    case "messageid" -> properties.messageId(value);
+                    case "correlationid" -> properties.correlationId(value);
+                    case "type" -> properties.type(value);
+                    case "priority" -> properties.priority(priority(value));
+                    case "ttl", "ttlinseconds" -> ttl = ttl(value);
+                    default -> {}
                 }
-                default -> {}
+            } catch (IllegalArgumentException e) {
+                onInvalid.accept(entry);
             }
         }
-        if (ttl != null && !isDeadLetter) {
-            properties.expiration(Long.toString((ttl.compareTo(MAX_TTL) < 0 ? ttl : MAX_TTL).toMillis()));
-        }
-        return properties.build();
+        return ttl;
+    }
+
+    private static @Nullable String expiration(@Nullable Duration ttl) {
+        return ttl == null ? null : Long.toString((ttl.compareTo(MAX_TTL) < 0 ? ttl : MAX_TTL).toMillis());
     }
 
     /** A dead letter keeps all its metadata, is persistent and never expires. */
@@ -139,14 +170,24 @@ final class MessageProperties {
         return Math.max(0, Math.min(Integer.parseInt(text), MAX_PRIORITY));
     }
 
-    /** Null for an invalid value, which is left out, as with Dapr. */
-    private static <T> @Nullable T parse(Map.Entry<String, String> entry, Function<String, T> parser) {
-        try {
-            return parser.apply(entry.getValue());
-        } catch (IllegalArgumentException e) {
-            LOG.warn("The metadata '{}' of a message is left out: '{}' is invalid", entry.getKey(), entry.getValue());
-            return null;
-        }
+    /** As with Dapr. */
+    private static void leaveOut(Map.Entry<String, String> entry) {
+        LOG.warn("The metadata '{}' of a message is left out: '{}' is invalid", entry.getKey(), entry.getValue());
+    }
+
+    /** The metadata of a binding's event: the headers that are text, with names that are escaped to be those of HTTP headers. */
+    static Map<String, String> readForBinding(BasicProperties properties) {
+        Map<String, String> metadata = new TreeMap<>();
+        headers(properties).forEach((name, value) -> {
+            if (value instanceof LongString && !name.equals(FIRST_KEY)) {
+                // Go escapes other characters than Java.
+                String escaped = URLEncoder.encode(name, StandardCharsets.UTF_8)
+                        .replace("*", "%2A")
+                        .replace("%7E", "~");
+                metadata.put(escaped, value.toString());
+            }
+        });
+        return metadata;
     }
 
     /**

@@ -49,6 +49,15 @@ final class PublishChannel {
         }
     }
 
+    /** No queue has got a mandatory message. */
+    static final class NoQueueException extends IOException {
+
+        NoQueueException(Return returned) {
+            super("no queue is bound to exchange '" + returned.getExchange() + "' for routing key '"
+                    + returned.getRoutingKey() + "' (expected: a subscription with this key)");
+        }
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(PublishChannel.class);
 
     private final Channel channel;
@@ -73,9 +82,7 @@ final class PublishChannel {
     private void returned(Return returned) {
         for (Publication publication : unconfirmed.values()) {
             if (publication.message.matches(returned)) {
-                publication.fail(new IOException(
-                        "no queue is bound to exchange '" + returned.getExchange() + "' for routing key '"
-                                + returned.getRoutingKey() + "' (expected: a subscription with this key)"));
+                publication.fail(new NoQueueException(returned));
             }
         }
     }

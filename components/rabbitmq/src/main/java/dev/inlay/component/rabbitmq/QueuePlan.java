@@ -4,6 +4,7 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import dev.inlay.pubsub.Subscription;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The queue of a consumer group for a topic. Names and arguments are those of Dapr's component, because RabbitMQ rejects a
  * client that declares an existing queue with other arguments.
  *
+ * @param topic its exchange; empty for a queue that gets its messages by its name
+ * @param isExclusive whether it belongs to the connection that declares it, and ends with it
  * @param isDeletedWhenUnused whether RabbitMQ deletes the queue after its last consumer. Not for groups of the runtime itself, which
  *     come and go
  * @param arguments those that the queue is declared with
@@ -23,6 +26,7 @@ record QueuePlan(
         String topic,
         String name,
         boolean isDurable,
+        boolean isExclusive,
         boolean isDeletedWhenUnused,
         Map<String, Object> arguments,
         List<String> routingKeys) {
@@ -71,9 +75,38 @@ record QueuePlan(
                 topic,
                 name,
                 settings.isDurable() || isForDeadLetters,
+                false,
                 settings.deletedWhenUnused() && group.isEmpty(),
                 arguments,
                 List.of(metadata.get(MessageProperties.ROUTING_KEY).split(",", -1)));
+    }
+
+    /**
+     * The queue of a binding.
+     *
+     * @throws InvalidComponentException if a value is invalid
+     */
+    static QueuePlan ofBinding(ComponentMetadata metadata) {
+        Map<String, Object> arguments = new TreeMap<>();
+        Duration ttl = metadata.duration("ttl");
+        if (ttl != null && ttl.toMillis() < 1) {
+            throw new InvalidComponentException("metadata field 'ttl' is " + metadata.get("ttl")
+                    + " (expected: a positive duration, or a number of seconds)");
+        } else if (ttl != null) {
+            arguments.put("x-message-ttl", ttl.toMillis());
+        }
+        Long priority = count(metadata, "maxPriority");
+        if (priority != null) {
+            arguments.put("x-max-priority", Math.min(priority, MAX_PRIORITY));
+        }
+        return new QueuePlan(
+                "",
+                metadata.get("queueName"),
+                metadata.flag("durable"),
+                metadata.flag("exclusive"),
+                metadata.flag("deleteWhenUnused"),
+                arguments,
+                List.of());
     }
 
     /** The arguments that follow from the component, which its dead letter queues have, too. */

@@ -1,11 +1,15 @@
 package dev.inlay.component.rabbitmq;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.Envelope;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.util.List;
@@ -64,19 +68,9 @@ final class RabbitBroker implements MessageBroker {
         });
     }
 
-    /** Heartbeats tell whether an open connection still works. */
     @Override
     public Mono<Void> ping() {
-        return Mono.defer(() -> {
-            // Not as a task: the thread of a blocked connection can be stuck in a write.
-            IOException refusal = publishing.refusal();
-            return refusal != null
-                    ? Mono.error(refusal)
-                    : publishing.call(() -> {
-                        publishing.open();
-                        return null;
-                    });
-        });
+        return publishing.ping();
     }
 
     @Override
@@ -112,8 +106,32 @@ final class RabbitBroker implements MessageBroker {
 
     @Override
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
-        return Mono.defer(() ->
-                Consumption.run(new Consumption.Setup(topology, publisher, time, plan(request), request, handler)));
+        return Mono.defer(() -> {
+            QueuePlan queue = plan(request);
+            DeliverySettings delivery = settings.delivery(request);
+            return Consumption.run(new Consumption.Setup(
+                    topology,
+                    publisher,
+                    time,
+                    queue,
+                    request,
+                    delivery,
+                    settings.prefetch(delivery),
+                    (envelope, properties) -> metadata(request, envelope, properties),
+                    handler));
+        });
+    }
+
+    private Map<String, String> metadata(SubscribeRequest request, Envelope envelope, BasicProperties properties) {
+        Map<String, String> metadata =
+                MessageProperties.read(envelope.getRoutingKey(), properties, settings.showsProperties());
+        if (request.group().equals(Subscription.DEAD_LETTER_GROUP)) {
+            metadata.put(MessageProperties.REPLAYED, "true");
+        } else if (MessageProperties.isDeadLetter(metadata)) {
+            // It is the key in the first topic, and only for the replay.
+            metadata.remove(MessageProperties.ROUTING_KEY);
+        }
+        return metadata;
     }
 
     private QueuePlan plan(SubscribeRequest request) {

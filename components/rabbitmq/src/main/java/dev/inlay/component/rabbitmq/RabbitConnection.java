@@ -94,6 +94,20 @@ final class RabbitConnection {
         }));
     }
 
+    /** Heartbeats tell whether an open connection still works. */
+    Mono<Void> ping() {
+        return Mono.defer(() -> {
+            // Not as a task: the thread of a blocked connection can be stuck in a write.
+            IOException blocked = refusal();
+            return blocked != null
+                    ? Mono.error(blocked)
+                    : call(() -> {
+                        open();
+                        return null;
+                    });
+        });
+    }
+
     /** To be called by tasks. */
     Connection open() throws IOException {
         if (isClosed) {

@@ -76,19 +76,9 @@ record RabbitSettings(
     static RabbitSettings of(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
         String consumerId = metadata.find("consumerID");
-        Long prefetch = metadata.number("prefetchCount");
-        if (prefetch == null || prefetch < 0 || prefetch > MAX_PREFETCH) {
-            throw new InvalidComponentException(
-                    "metadata field 'prefetchCount' is " + prefetch + " (expected: 0 to " + MAX_PREFETCH + ")");
-        }
+        int prefetch = prefetchCount(metadata);
         String exchangeKind = metadata.find("exchangeKind");
         Duration ttl = metadata.duration("ttlInSeconds", Duration.ZERO);
-        Duration reconnectPause = metadata.duration("reconnectWaitSeconds", SHORTEST);
-        Duration consumerTimeout = metadata.duration("consumerTimeout", Duration.ZERO);
-        if (consumerTimeout.compareTo(SHORTEST) < 0) {
-            throw new InvalidComponentException("metadata field 'consumerTimeout' is " + metadata.get("consumerTimeout")
-                    + " (expected: the consumer_timeout of the server, as 30m)");
-        }
         return new RabbitSettings(
                 consumerId == null ? context.app().appId() : consumerId.strip(),
                 exchangeKind == null ? "fanout" : exchangeKind.toLowerCase(Locale.ROOT),
@@ -98,13 +88,61 @@ record RabbitSettings(
                 metadata.number("maxLen"),
                 metadata.number("maxLenBytes"),
                 afterFailure(metadata),
-                prefetch.intValue(),
+                prefetch,
                 metadata.get("concurrency").equalsIgnoreCase("single") || prefetch == 1,
                 metadata.number("deliveryMode", 2) == 2,
                 ttl.isZero() || ttl.isNegative() ? null : ttl,
-                reconnectPause.compareTo(SHORTEST) < 0 ? SHORTEST : reconnectPause,
-                consumerTimeout,
+                reconnectPause(metadata, "reconnectWaitSeconds"),
+                consumerTimeout(metadata),
                 metadata.flag("publishMessagePropertiesToMetadata"));
+    }
+
+    /**
+     * Those of a binding, which has no exchanges, and whose queue is all in its {@link QueuePlan}.
+     *
+     * @throws InvalidComponentException if a number is out of range
+     */
+    static RabbitSettings ofBinding(ComponentMetadata metadata) {
+        int prefetch = prefetchCount(metadata);
+        return new RabbitSettings(
+                /* consumerId= */ "",
+                /* exchangeKind= */ "",
+                /* isDurable= */ false,
+                /* deletedWhenUnused= */ false,
+                /* hasDeadLetters= */ false,
+                /* maxLength= */ null,
+                /* maxBytes= */ null,
+                Settlement.REQUEUE,
+                prefetch,
+                /* isSingle= */ prefetch == 1,
+                /* isPersistent= */ true,
+                /* ttl= */ null,
+                reconnectPause(metadata, "reconnectWaitInSeconds"),
+                consumerTimeout(metadata),
+                /* showsProperties= */ false);
+    }
+
+    private static int prefetchCount(ComponentMetadata metadata) {
+        Long prefetch = metadata.number("prefetchCount");
+        if (prefetch == null || prefetch < 0 || prefetch > MAX_PREFETCH) {
+            throw new InvalidComponentException(
+                    "metadata field 'prefetchCount' is " + prefetch + " (expected: 0 to " + MAX_PREFETCH + ")");
+        }
+        return prefetch.intValue();
+    }
+
+    private static Duration reconnectPause(ComponentMetadata metadata, String field) {
+        Duration pause = metadata.duration(field, SHORTEST);
+        return pause.compareTo(SHORTEST) < 0 ? SHORTEST : pause;
+    }
+
+    private static Duration consumerTimeout(ComponentMetadata metadata) {
+        Duration timeout = metadata.duration("consumerTimeout", Duration.ZERO);
+        if (timeout.compareTo(SHORTEST) < 0) {
+            throw new InvalidComponentException("metadata field 'consumerTimeout' is " + metadata.get("consumerTimeout")
+                    + " (expected: the consumer_timeout of the server, as 30m)");
+        }
+        return timeout;
     }
 
     /** @throws IllegalArgumentException if the metadata of the subscription is invalid */

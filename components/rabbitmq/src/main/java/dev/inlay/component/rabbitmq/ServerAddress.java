@@ -7,23 +7,15 @@ import com.rabbitmq.client.impl.DefaultExceptionHandler;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import dev.inlay.identity.Pem;
+import dev.inlay.identity.internal.PemManagers;
 import dev.inlay.time.internal.DetachedThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the fields that say where the server is, and how to log in. */
 final class ServerAddress {
@@ -48,8 +40,6 @@ final class ServerAddress {
     /** The most that RabbitMQ can be set to. The client's own limit would cut the connection at each larger message. */
     private static final int MAX_MESSAGE = 512 << 20;
 
-    private static final char[] NO_PASSWORD = {};
-
     private ServerAddress() {}
 
     /** Without a warning for each lost connection, which is logged with its address elsewhere. */
@@ -60,7 +50,12 @@ final class ServerAddress {
 
     /** @throws InvalidComponentException if a field cannot be read; the message contains no password */
     static ConnectionFactory connections(ComponentMetadata metadata) {
-        URI uri = uri(metadata);
+        return connections(metadata, "connectionString");
+    }
+
+    /** @param field the one with the address */
+    static ConnectionFactory connections(ComponentMetadata metadata, String field) {
+        URI uri = uri(metadata, field);
         ConnectionFactory factory = new ConnectionFactory();
         // Subscriptions and publishers open a connection again themselves.
         factory.setAutomaticRecoveryEnabled(false);
@@ -80,7 +75,7 @@ final class ServerAddress {
             }
             factory.setUri(uri);
         } catch (GeneralSecurityException | URISyntaxException | IllegalArgumentException e) {
-            throw invalidAddress();
+            throw invalidAddress(field);
         }
         String username = metadata.find("username");
         String password = metadata.find("password");
@@ -94,9 +89,9 @@ final class ServerAddress {
         return factory;
     }
 
-    private static URI uri(ComponentMetadata metadata) {
+    private static URI uri(ComponentMetadata metadata, String field) {
         String protocol = metadata.find("protocol");
-        String text = metadata.find("connectionString");
+        String text = metadata.find(field);
         if (text == null) {
             text = (protocol == null ? "amqp" : protocol) + "://" + metadata.get("hostname");
         }
@@ -104,68 +99,37 @@ final class ServerAddress {
             // A slash without a name after it means the default virtual host, as for Dapr.
             URI uri = new URI(text.strip().replaceFirst("(?<=[^/])/$", ""));
             if (uri.getHost() == null) {
-                throw invalidAddress();
+                throw invalidAddress(field);
             } else if (protocol != null && !protocol.equalsIgnoreCase(uri.getScheme())) {
                 throw new InvalidComponentException(
-                        "metadata field 'protocol' is " + protocol + " (expected: that of connectionString, or none)");
+                        "metadata field 'protocol' is " + protocol + " (expected: that of " + field + ", or none)");
             }
             return uri;
         } catch (URISyntaxException e) {
-            throw invalidAddress();
+            throw invalidAddress(field);
         }
     }
 
-    private static InvalidComponentException invalidAddress() {
-        return new InvalidComponentException("metadata field 'connectionString' is not an address (expected:"
+    private static InvalidComponentException invalidAddress(String field) {
+        return new InvalidComponentException("metadata field '" + field + "' is not an address (expected:"
                 + " amqp://user:password@host:5672/virtual-host, or amqps://…)");
     }
 
     private static SSLContext tls(ComponentMetadata metadata) {
+        String certificate = metadata.find("clientCert");
+        String key = metadata.find("clientKey");
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(clientCertificate(metadata), authorities(metadata.find("caCert")), null);
+            context.init(
+                    certificate == null || key == null
+                            ? null
+                            : PemManagers.keys(certificate, key).getKeyManagers(),
+                    PemManagers.trust(metadata.find("caCert")).getTrustManagers(),
+                    null);
             return context;
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new InvalidComponentException("metadata fields 'caCert', 'clientCert' or 'clientKey' cannot be read"
                     + " (expected: X.509 certificates and an unencrypted key, PEM)");
         }
-    }
-
-    private static KeyManager @Nullable [] clientCertificate(ComponentMetadata metadata)
-            throws GeneralSecurityException, IOException {
-        String certificate = metadata.find("clientCert");
-        String key = metadata.find("clientKey");
-        if (certificate == null || key == null) {
-            return null;
-        }
-        KeyStore store = emptyStore();
-        store.setKeyEntry(
-                "client",
-                Pem.privateKey(key),
-                NO_PASSWORD,
-                Pem.certificates(certificate).toArray(Certificate[]::new));
-        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(store, NO_PASSWORD);
-        return managers.getKeyManagers();
-    }
-
-    /** @param pem null for the authorities of the JVM */
-    private static TrustManager[] authorities(@Nullable String pem) throws GeneralSecurityException, IOException {
-        KeyStore store = null;
-        if (pem != null) {
-            store = emptyStore();
-            for (X509Certificate authority : Pem.certificates(pem)) {
-                store.setCertificateEntry(authority.getSubjectX500Principal().getName(), authority);
-            }
-        }
-        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        managers.init(store);
-        return managers.getTrustManagers();
-    }
-
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        return store;
     }
 }

@@ -18,7 +18,9 @@ record Topology(RabbitConnection connection, RabbitSettings settings) {
 
     /** The queue of a group with its exchange, its bindings and its queue for dead letters. */
     void declareQueue(QueuePlan queue) throws IOException {
-        declareExchange(queue.topic());
+        if (!queue.topic().isEmpty()) {
+            declareExchange(queue.topic());
+        }
         if (queue.hasDeadLetters()) {
             declareDeadLetters(queue);
         }
@@ -29,8 +31,8 @@ record Topology(RabbitConnection connection, RabbitSettings settings) {
         if (queue.isDeletedWhenUnused() && connection.hasVersion(4, 0) && !connection.hasVersion(4, 3)) {
             arguments.put("x-consumer-timeout", NO_TIMEOUT.toMillis());
         }
-        connection.onChannel(channel ->
-                channel.queueDeclare(queue.name(), queue.isDurable(), false, queue.isDeletedWhenUnused(), arguments));
+        connection.onChannel(channel -> channel.queueDeclare(
+                queue.name(), queue.isDurable(), queue.isExclusive(), queue.isDeletedWhenUnused(), arguments));
         connection.onChannel(channel -> {
             for (String routingKey : queue.routingKeys()) {
                 channel.queueBind(queue.name(), queue.topic(), routingKey);

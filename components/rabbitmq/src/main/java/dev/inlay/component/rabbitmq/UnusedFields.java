@@ -34,6 +34,12 @@ final class UnusedFields {
         if (password != null && !password.equals(connections.getPassword())) {
             warnings.add(warning("password", "it needs username, and a connectionString without a user"));
         }
+        warnings.addAll(ofTls(metadata, connections));
+        return warnings;
+    }
+
+    static List<String> ofTls(ComponentMetadata metadata, ConnectionFactory connections) {
+        List<String> warnings = new ArrayList<>();
         List<String> tls = Stream.of("caCert", "clientCert", "clientKey")
                 .filter(field -> metadata.find(field) != null)
                 .toList();

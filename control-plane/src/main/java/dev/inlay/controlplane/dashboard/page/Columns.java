@@ -23,13 +23,17 @@ final class Columns {
     /** An application or a component. They can have the same name. */
     record Key(String name, boolean isComponent) {
 
+        static Key ofSource(Edge edge) {
+            return edge.isDelivery() ? new Key(edge.to(), true) : new Key(edge.from(), false);
+        }
+
         static Key ofTarget(Edge edge) {
-            return new Key(edge.to(), edge.isToComponent());
+            return edge.isDelivery() ? new Key(edge.from(), false) : new Key(edge.to(), edge.isToComponent());
         }
     }
 
     private Columns(Collection<Edge> edges) {
-        edges.forEach(edge -> called.computeIfAbsent(new Key(edge.from(), false), first -> new ArrayList<>())
+        edges.forEach(edge -> called.computeIfAbsent(Key.ofSource(edge), first -> new ArrayList<>())
                 .add(Key.ofTarget(edge)));
     }
 
@@ -37,7 +41,7 @@ final class Columns {
     static Map<Key, Integer> of(Collection<String> apps, Collection<Edge> edges) {
         Columns graph = new Columns(edges);
         apps.forEach(app -> graph.visit(new Key(app, false)));
-        edges.forEach(edge -> graph.visit(new Key(edge.from(), false)));
+        edges.forEach(edge -> graph.visit(Key.ofSource(edge)));
         Map<Key, Integer> columns = new LinkedHashMap<>();
         for (Key caller : graph.callersFirst) {
             int column = columns.computeIfAbsent(caller, first -> 0);

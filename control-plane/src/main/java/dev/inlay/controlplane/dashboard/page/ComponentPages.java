@@ -35,30 +35,48 @@ final class ComponentPages {
      * A component or another resource.
      *
      * @param type the type of a component; the kind of other resources
+     * @param direction of a binding; otherwise empty
      * @param apps the applications that use it
      * @param failed those that cannot use it
-     * @param perSecond the calls of all applications in the last minute; so are the following
+     * @param perSecond the calls and deliveries of all applications in the last minute; so are the following
      */
     record Summary(
             String name,
             String type,
             String version,
+            String direction,
             Collection<String> apps,
             Collection<String> failed,
             double perSecond,
             long failures,
             @Nullable Double p95Millis) {}
 
-    /** One component. */
-    record Detail(Summary summary, boolean isComponent, List<App> apps, List<Manifest> manifests) {}
+    /**
+     * One component.
+     *
+     * @param operations the calls of all applications in the last minute
+     */
+    record Detail(
+            Summary summary,
+            boolean isComponent,
+            List<App> apps,
+            List<Operation> operations,
+            List<Manifest> manifests) {}
+
+    record Operation(String name, long calls, long failures) {}
 
     /**
      * An application with a component.
      *
      * @param problem why it cannot use it; empty if it can
      * @param calls null if there were none
+     * @param deliveries the events of an input binding; null if there were none
      */
-    record App(String id, String problem, @Nullable Edge calls) {}
+    record App(
+            String id,
+            String problem,
+            @Nullable Edge calls,
+            @Nullable Edge deliveries) {}
 
     /** @param source the file */
     record Manifest(String source, String text) {}
@@ -133,6 +151,11 @@ final class ComponentPages {
                 first.name(),
                 first.type(),
                 first.version(),
+                group.stream()
+                        .map(ComponentUse::direction)
+                        .filter(direction -> !direction.isEmpty())
+                        .reduce((one, other) -> one.equals(other) ? one : "input and output")
+                        .orElse(""),
                 apps(group, true),
                 apps(group, false),
                 own.stream().mapToDouble(Edge::perSecond).sum(),
@@ -157,6 +180,13 @@ final class ComponentPages {
                 .toList();
     }
 
+    private static @Nullable Edge ofApp(List<Edge> calls, String appId, boolean isDelivery) {
+        return calls.stream()
+                .filter(call -> call.from().equals(appId) && call.isDelivery() == isDelivery)
+                .findFirst()
+                .orElse(null);
+    }
+
     private static Detail detail(List<ComponentUse> group, List<Edge> calls) {
         List<Edge> own = calls(group, calls);
         return new Detail(
@@ -164,13 +194,14 @@ final class ComponentPages {
                 group.get(0).isComponent(),
                 group.stream()
                         .map(use -> new App(
-                                use.app(),
-                                use.problem(),
-                                own.stream()
-                                        .filter(call -> call.from().equals(use.app()))
-                                        .findFirst()
-                                        .orElse(null)))
+                                use.app(), use.problem(), ofApp(own, use.app(), false), ofApp(own, use.app(), true)))
                         .distinct()
+                        .toList(),
+                Traffic.operations(own).entrySet().stream()
+                        .map(entry -> new Operation(
+                                entry.getKey(),
+                                entry.getValue().calls(),
+                                entry.getValue().failures()))
                         .toList(),
                 group.stream()
                         .map(ComponentUse::manifest)

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A component or another resource of an instance.
  *
  * @param type the type of a component; the kind of other resources
+ * @param direction of a loaded binding: {@code input}, {@code output} or both; otherwise empty
  * @param problem why the instance cannot use it; empty if it can
  * @param manifest null if it has none that is known here, as components in properties
  */
@@ -23,6 +24,7 @@ record ComponentUse(
         String name,
         String type,
         String version,
+        String direction,
         String problem,
         @Nullable Resource manifest) {
 
@@ -57,7 +59,7 @@ record ComponentUse(
             if (manifest.kind() == ResourceKind.COMPONENT) {
                 declared.put(manifest.name(), manifest);
             } else {
-                uses.add(new ComponentUse(app, manifest.name(), manifest.kind().toString(), "", "", manifest));
+                uses.add(new ComponentUse(app, manifest.name(), manifest.kind().toString(), "", "", "", manifest));
             }
         }
         RuntimeMetadata metadata = state.metadata();
@@ -66,7 +68,13 @@ record ComponentUse(
             for (RuntimeMetadata.Component loaded : metadata.components()) {
                 unexplained.remove(loaded.name());
                 uses.add(new ComponentUse(
-                        app, loaded.name(), loaded.type(), loaded.version(), "", declared.remove(loaded.name())));
+                        app,
+                        loaded.name(),
+                        loaded.type(),
+                        loaded.version(),
+                        direction(loaded),
+                        "",
+                        declared.remove(loaded.name())));
             }
         }
         declared.forEach((name, manifest) -> {
@@ -74,9 +82,17 @@ record ComponentUse(
             String problem = unexplained.remove(name);
             String reason = problem == null && metadata != null ? UNKNOWN_PROBLEM : problem;
             uses.add(new ComponentUse(
-                    app, name, component.type(), component.version(), reason == null ? "" : reason, manifest));
+                    app, name, component.type(), component.version(), "", reason == null ? "" : reason, manifest));
         });
-        unexplained.forEach((name, problem) -> uses.add(new ComponentUse(app, name, "", "", problem, null)));
+        unexplained.forEach((name, problem) -> uses.add(new ComponentUse(app, name, "", "", "", problem, null)));
         return uses;
+    }
+
+    private static String direction(RuntimeMetadata.Component loaded) {
+        boolean isOutput = loaded.capabilities().contains("OUTPUT_BINDING");
+        if (loaded.capabilities().contains("INPUT_BINDING")) {
+            return isOutput ? "input and output" : "input";
+        }
+        return isOutput ? "output" : "";
     }
 }

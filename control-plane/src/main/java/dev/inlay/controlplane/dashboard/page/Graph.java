@@ -69,7 +69,7 @@ record Graph(int width, int height, List<Node> nodes, List<Line> lines, int hidd
                         // So that small changes do not make another picture.
                         .thenComparing(edge -> -Math.getExponent(edge.perSecond())))
                 .forEach(edge -> {
-                    Set<Key> both = new HashSet<>(Set.of(new Key(edge.from(), false)));
+                    Set<Key> both = new HashSet<>(Set.of(Key.ofSource(edge)));
                     both.add(Key.ofTarget(edge));
                     both.removeAll(nodes);
                     if (nodes.size() + both.size() <= MAX_NODES) {
@@ -86,7 +86,7 @@ record Graph(int width, int height, List<Node> nodes, List<Line> lines, int hidd
         columns.forEach((key, column) -> nodes.add(new Node(
                 key.name(),
                 key.isComponent(),
-                key.isComponent() ? "component" : notes.getOrDefault(key.name(), "not running here"),
+                key.isComponent() ? componentNote(key, edges) : notes.getOrDefault(key.name(), "not running here"),
                 x(column),
                 rows.of(key).y - Rows.NODE_HEIGHT / 2)));
         List<Line> lines = new ArrayList<>();
@@ -98,6 +98,10 @@ record Graph(int width, int height, List<Node> nodes, List<Line> lines, int hidd
                 nodes,
                 withoutOverlap(lines),
                 hidden);
+    }
+
+    private static String componentNote(Key component, List<Edge> edges) {
+        return edges.stream().anyMatch(edge -> Key.ofSource(edge).equals(component)) ? "input binding" : "component";
     }
 
     private static int x(int column) {

@@ -57,6 +57,12 @@ record Problem(String title, String text, String link) {
     }
 
     private static Problem ofCalls(Edge call) {
+        if (call.isDelivery()) {
+            return new Problem(
+                    call.from() + " fails to handle " + call.to(),
+                    call.failures() + " of " + call.calls() + " events of this binding in the last minute",
+                    Links.to("/applications/" + Links.encode(call.from())));
+        }
         return new Problem(
                 (call.isToComponent() ? call.to() + " fails" : "Calls of " + call.to() + " fail"),
                 call.failures() + " of " + call.calls() + " calls by " + call.from() + " in the last minute",

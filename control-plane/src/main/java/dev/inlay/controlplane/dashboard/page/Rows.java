@@ -90,7 +90,7 @@ final class Rows {
     }
 
     private void addRoute(Edge edge) {
-        Place from = of(new Key(edge.from(), false));
+        Place from = of(Key.ofSource(edge));
         Place to = of(Key.ofTarget(edge));
         List<Place> route = new ArrayList<>(List.of(from));
         for (int column = from.column + 1; column < to.column; column++) {

@@ -19,7 +19,10 @@ final class Traffic {
         Map<String, Edge> edges = new TreeMap<>();
         for (InstanceState state : states) {
             for (Edge call : state.calls()) {
-                edges.merge(call.from() + '\n' + call.isToComponent() + call.to(), call, Traffic::sum);
+                edges.merge(
+                        call.from() + '\n' + call.isToComponent() + call.to() + '\n' + call.isDelivery(),
+                        call,
+                        Traffic::sum);
             }
         }
         return List.copyOf(edges.values());
@@ -33,7 +36,17 @@ final class Traffic {
                 one.perSecond() + other.perSecond(),
                 one.calls() + other.calls(),
                 one.failures() + other.failures(),
-                slowest(List.of(one, other)));
+                slowest(List.of(one, other)),
+                one.isDelivery(),
+                operations(List.of(one, other)));
+    }
+
+    /** The calls of each operation, in the order of their names. */
+    static Map<String, Edge.Operation> operations(Collection<Edge> calls) {
+        Map<String, Edge.Operation> operations = new TreeMap<>();
+        calls.forEach(
+                call -> call.operations().forEach((name, one) -> operations.merge(name, one, Edge.Operation::plus)));
+        return operations;
     }
 
     static @Nullable Double slowest(Collection<Edge> calls) {

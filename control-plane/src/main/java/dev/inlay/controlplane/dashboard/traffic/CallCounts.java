@@ -19,6 +19,8 @@ final class CallCounts {
     /** The steps of an event in an outbox have the name of its broker, which is called only by the publication. */
     private static final String OUTBOX = "dapr_component_outbox_";
 
+    private static final String INPUT_BINDING = "dapr_component_input_binding_";
+
     private static final String PUBLISHED = "dapr_component_pubsub_egress_";
     private static final String DELIVERED = "dapr_component_pubsub_ingress_";
     private static final Set<String> EVENTS = Set.of("count", "bulk_event_count");
@@ -28,8 +30,12 @@ final class CallCounts {
 
     private static final int FIRST_ERROR = 500;
 
-    /** The called application or component. */
-    record Target(String name, boolean isComponent) {}
+    /**
+     * The called application or component.
+     *
+     * @param isDelivery whether it is an input binding, which calls the application
+     */
+    record Target(String name, boolean isComponent, boolean isDelivery) {}
 
     /**
      * The totals of one target.
@@ -43,6 +49,8 @@ final class CallCounts {
         long failed;
         /** The number of answers that took at most as many milliseconds as the key says. */
         final TreeMap<Double, Long> latencies = new TreeMap<>();
+
+        final Map<String, Edge.Operation> operations = new TreeMap<>();
     }
 
     /** The totals of the policies for one target. */
@@ -77,8 +85,14 @@ final class CallCounts {
         return counts;
     }
 
-    private Totals of(String name, boolean isComponent) {
-        return totals.computeIfAbsent(new Target(name, isComponent), first -> new Totals());
+    private Totals ofApp(String appId) {
+        return totals.computeIfAbsent(new Target(appId, false, false), first -> new Totals());
+    }
+
+    private Totals ofComponent(Sample sample) {
+        Target target =
+                new Target(sample.label("component"), true, sample.name().startsWith(INPUT_BINDING));
+        return totals.computeIfAbsent(target, first -> new Totals());
     }
 
     private void add(Sample sample) {
@@ -112,15 +126,15 @@ final class CallCounts {
 
     private void addCall(Sample sample, String name) {
         switch (name) {
-            case "req_sent_total" -> of(sample.label("dst_app_id"), false).sent += (long) sample.value();
+            case "req_sent_total" -> ofApp(sample.label("dst_app_id")).sent += (long) sample.value();
             case "res_recv_total" -> {
-                Totals callee = of(sample.label("src_app_id"), false);
+                Totals callee = ofApp(sample.label("src_app_id"));
                 callee.answered += (long) sample.value();
                 if (isFailure(sample.label("status"))) {
                     callee.failed += (long) sample.value();
                 }
             }
-            case "res_recv_latency_ms_bucket" -> addLatency(of(sample.label("src_app_id"), false), sample);
+            case "res_recv_latency_ms_bucket" -> addLatency(ofApp(sample.label("src_app_id")), sample);
             default -> {
                 // Calls by others are counted by those.
             }
@@ -148,13 +162,17 @@ final class CallCounts {
 
     private void addOperation(Sample sample) {
         if (sample.name().endsWith("_latencies_bucket")) {
-            addLatency(of(sample.label("component"), true), sample);
+            addLatency(ofComponent(sample), sample);
         } else if (COUNTS.matcher(sample.name()).find()) {
-            Totals component = of(sample.label("component"), true);
-            component.sent += (long) sample.value();
-            component.answered += (long) sample.value();
-            if (sample.label("success").equals("false")) {
-                component.failed += (long) sample.value();
+            Totals component = ofComponent(sample);
+            long calls = (long) sample.value();
+            long failures = sample.label("success").equals("false") ? calls : 0;
+            component.sent += calls;
+            component.answered += calls;
+            component.failed += failures;
+            if (!sample.label("operation").isEmpty()) {
+                component.operations.merge(
+                        sample.label("operation"), new Edge.Operation(calls, failures), Edge.Operation::plus);
             }
         }
     }

@@ -163,10 +163,24 @@ public final class TrafficWindow {
                         calls / seconds,
                         calls,
                         failures,
-                        percentile(then.latencies, now.latencies)));
+                        percentile(then.latencies, now.latencies),
+                        target.isDelivery(),
+                        operations(then, now)));
             }
         });
         return edges;
+    }
+
+    private static Map<String, Edge.Operation> operations(Totals then, Totals now) {
+        Map<String, Edge.Operation> operations = new TreeMap<>();
+        now.operations.forEach((name, total) -> {
+            Edge.Operation before = then.operations.getOrDefault(name, new Edge.Operation(0, 0));
+            if (total.calls() > before.calls()) {
+                operations.put(
+                        name, new Edge.Operation(total.calls() - before.calls(), total.failures() - before.failures()));
+            }
+        });
+        return Map.copyOf(operations);
     }
 
     private Reading beforeLast() {

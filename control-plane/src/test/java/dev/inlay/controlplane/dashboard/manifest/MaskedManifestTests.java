@@ -41,6 +41,7 @@ class MaskedManifestTests {
                 "{name: pin-token, value: 1234}",
                 "{name: accountKey, value: [hunter2]}",
                 "{name: connectionString, value: hunter2}",
+                "{name: jwks, value: hunter2}",
                 "{name: host, value: 'amqp://user:hunter2@broker'}",
                 "{name: host, value: 'user:hun/ter2@tcp(db)/orders'}",
                 "{name: host, value: 'Server=db;Password = hunter2'}",

@@ -132,6 +132,15 @@ class DashboardPagesTests {
         return send(HttpMethod.GET, path, ALLOWED, "");
     }
 
+    @Test
+    void aBindingIsShownWithItsDirectionsOperationsAndDeliveries() {
+        assertThat(get("/components").body()).contains("bindings.kafka", "input and output");
+        assertThat(get("/components/queue").body())
+                .contains("bindings.kafka v1 · input and output", "events delivered to it", "<h2>Operations")
+                .doesNotContain(EVIL);
+        assertThat(get("/overview").body()).contains("input binding", "fails to handle queue");
+    }
+
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
@@ -168,7 +177,7 @@ class DashboardPagesTests {
 
         assertThat(overview.at("/applications/0/id").asText()).isEqualTo(EVIL);
         assertThat(overview.at("/applications/0/health").asText()).isEqualTo("READY");
-        assertThat(overview.at("/graph/nodes")).hasSize(3);
+        assertThat(overview.at("/graph/nodes")).hasSize(4);
         assertThat(overview.at("/problems/0/text").asText()).startsWith("5 of 5 calls");
         assertThat(get("/overview").body()).contains("5 of 5 calls");
     }

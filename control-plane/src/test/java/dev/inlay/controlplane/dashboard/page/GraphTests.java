@@ -74,6 +74,15 @@ class GraphTests {
     }
 
     @Test
+    void anInputBindingIsLeftOfItsApplication() {
+        Edge delivery = new Edge("orders", "timer", true, 1, 60, 0, null, true, Map.of());
+
+        assertThat(Graph.of(Map.of("orders", "1 instance"), List.of(delivery)).nodes())
+                .extracting(node -> node.name() + ", " + node.note() + ", " + node.x())
+                .containsExactlyInAnyOrder("timer, input binding, 6", "orders, 1 instance, 326");
+    }
+
+    @Test
     void manyApplicationsThatAllCallTheNextOnesAreArrangedAtOnce() {
         List<Edge> edges = new ArrayList<>();
         for (int from = 0; from < 200; from++) {

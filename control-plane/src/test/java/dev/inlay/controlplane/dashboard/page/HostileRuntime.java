@@ -74,7 +74,8 @@ final class HostileRuntime implements AutoCloseable {
                 switch (path) {
                     case "/v1.0/metadata" -> """
                         {"id":"x","runtimeVersion":"0.1","components":[
-                        {"name":"%s","type":"state.sqlite","version":"v1","capabilities":["ACTOR"]}],
+                        {"name":"%s","type":"state.sqlite","version":"v1","capabilities":["ACTOR"]},
+                        {"name":"queue","type":"bindings.kafka","version":"v1","capabilities":["INPUT_BINDING","OUTPUT_BINDING"]}],
                         "actorRuntime":{"activeActors":[{"type":"%1$s","count":3,"stuck":1}]},
                         "resiliencies":[{"name":"policies"}],
                         "subscriptions":[{"pubsubname":"p","topic":"%1$s","rules":[{"path":"/"}]}]}\
@@ -85,6 +86,8 @@ final class HostileRuntime implements AutoCloseable {
                     case "/metrics" -> """
                         dapr_runtime_service_invocation_req_sent_total{dst_app_id="%s"} %d
                         dapr_component_state_count{component="%1$s",success="false"} %2$d
+                        dapr_component_input_binding_count{component="queue",success="false"} %2$d
+                        dapr_component_output_binding_count{component="queue",operation="%1$s",success="true"} %2$d
                         dapr_component_pubsub_egress_count{component="p",success="true",topic="%1$s"} %2$d
                         dapr_component_pubsub_ingress_count{component="p",process_status="drop",topic="%1$s"} %2$d
                         dapr_resiliency_activations_total{policy="retry",target="app_%1$s"} %2$d

@@ -1,10 +1,12 @@
 package dev.inlay.controlplane.dashboard.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TrafficWindowTests {
@@ -172,6 +174,28 @@ class TrafficWindowTests {
         at(10, metrics.formatted(8, 1));
 
         assertThat(window.policies(now)).containsExactly(new PolicyActivity("app_orders", "open", 3, 1));
+    }
+
+    @Test
+    void bindingsConfigurationStoresAndCryptoProvidersAreCountedByDirectionAndOperation() {
+        String metrics = """
+                dapr_component_input_binding_count{component="queue",success="false"} %d
+                dapr_component_output_binding_count{component="queue",operation="create",success="true"} %1$d
+                dapr_component_output_binding_count{component="queue",operation="create",success="false"} %1$d
+                dapr_component_output_binding_count{component="queue",operation="delete",success="true"} 7
+                dapr_component_configuration_count{component="settings",operation="get",success="true"} %1$d
+                dapr_component_crypto_count{component="keys",operation="crypto_op",success="true"} %1$d
+                """;
+        at(0, metrics.formatted(1));
+        at(10, metrics.formatted(4));
+
+        assertThat(edges())
+                .extracting(Edge::to, Edge::isDelivery, Edge::calls, Edge::failures, Edge::operations)
+                .containsExactlyInAnyOrder(
+                        tuple("queue", true, 3L, 3L, Map.of()),
+                        tuple("queue", false, 6L, 3L, Map.of("create", new Edge.Operation(6, 3))),
+                        tuple("settings", false, 3L, 0L, Map.of("get", new Edge.Operation(3, 0))),
+                        tuple("keys", false, 3L, 0L, Map.of("crypto_op", new Edge.Operation(3, 0))));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.inlay.binding.BindingBlock;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
+import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.invoke.InvokeBlock;
 import dev.inlay.job.JobBlock;
 import dev.inlay.lock.LockBlock;
@@ -32,6 +33,7 @@ public final class BuildingBlocks {
         return List.of(
                 new StateBlock(defaultStore), //
                 new SecretBlock(),
+                new ConfigurationBlock(),
                 new LockBlock(),
                 new InvokeBlock(),
                 new ActorBlock(),

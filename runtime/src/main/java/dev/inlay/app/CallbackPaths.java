@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.PercentEncoding;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** The routes at which an application receives jobs and the calls of its actors. Names in them are text, and are encoded once. */
@@ -12,6 +13,7 @@ public final class CallbackPaths {
 
     private static final String ACTORS = "actors/";
     private static final String JOB = "job/";
+    private static final String CONFIGURATION = "configuration/";
 
     private CallbackPaths() {}
 
@@ -32,11 +34,23 @@ public final class CallbackPaths {
         return JOB + PercentEncoding.encodeSegment(name);
     }
 
+    /** The encoded path of a changed configuration item. The slashes of a key stay, as in Dapr, unless they could lead to another route. */
+    public static String configuration(String store, String key) {
+        List<String> segments = List.of(key.split("/", -1));
+        boolean isPlain = segments.stream().noneMatch(segment -> segment.matches("\\.{0,2}"));
+        return CONFIGURATION + PercentEncoding.encodeSegment(store) + "/"
+                + (isPlain
+                        ? segments.stream().map(PercentEncoding::encodeSegment).collect(Collectors.joining("/"))
+                        : PercentEncoding.encodeSegment(key).replace(".", "%2E"));
+    }
+
     static boolean isActor(InvokeRequest request) {
         return request.method().startsWith(ACTORS);
     }
 
     static boolean isCallback(InvokeRequest request) {
-        return isActor(request) || request.method().startsWith(JOB);
+        return isActor(request)
+                || request.method().startsWith(JOB)
+                || request.method().startsWith(CONFIGURATION);
     }
 }

@@ -15,7 +15,7 @@ final class GrpcBlocks {
                 new InvokeMethods(backend),
                 new PublishMethods(backend),
                 new BindingMethods(backend),
-                new ConfigurationMethods(),
+                new ConfigurationMethods(backend),
                 new LockMethods(backend),
                 new CryptoMethods(),
                 new ActorMethods(backend),

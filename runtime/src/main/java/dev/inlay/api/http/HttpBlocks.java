@@ -16,7 +16,7 @@ final class HttpBlocks {
                 new PublishEndpoints(backend),
                 new TopicEndpoints(backend),
                 new BindingEndpoints(backend),
-                new ConfigurationEndpoints(),
+                new ConfigurationEndpoints(backend),
                 new LockEndpoints(backend),
                 new CryptoEndpoints(),
                 new ActorEndpoints(backend),

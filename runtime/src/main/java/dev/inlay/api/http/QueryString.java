@@ -2,7 +2,9 @@ package dev.inlay.api.http;
 
 import dev.inlay.message.PercentEncoding;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,18 @@ final class QueryString {
             return true;
         });
         return found[0];
+    }
+
+    /** All values of a name, in their order. */
+    static List<String> all(String query, String name) {
+        List<String> values = new ArrayList<>();
+        forEach(query, (each, value) -> {
+            if (each.equals(name)) {
+                values.add(value);
+            }
+            return true;
+        });
+        return values;
     }
 
     /** The values of {@code metadata.<name>}, by name. */

@@ -60,8 +60,8 @@ public abstract class HttpWireKit {
 
     @TestFactory
     final Stream<DynamicContainer> every_request_gets_the_expected_response() {
-        // Dapr has no lock store without a server.
-        return Stream.concat(FILES.stream(), isDaprd() ? Stream.empty() : Stream.of("locks.wire"))
+        // Dapr has no lock store or configuration store without a server.
+        return Stream.concat(FILES.stream(), isDaprd() ? Stream.empty() : Stream.of("locks.wire", "configuration.wire"))
                 .map(WireFile::read)
                 .map(file -> dynamicContainer(
                         file.name(),

@@ -73,11 +73,9 @@ class MissingFeatureTests {
 
     @Test
     void blocksWithComponentsAreNamed() {
-        for (String method : new String[] {"GetConfiguration", "ConverseAlpha2"}) {
-            assertThat(failure(channel, DaprGrpc.SERVICE_NAME + "/" + method).getDescription())
-                    .contains("Inlay does not have");
-        }
-        assertThat(log.list).hasSize(2);
+        assertThat(failure(channel, DaprGrpc.SERVICE_NAME + "/ConverseAlpha2").getDescription())
+                .contains("Inlay does not have");
+        assertThat(log.list).hasSize(1);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
+import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
@@ -26,17 +27,21 @@ import io.lettuce.core.protocol.Command;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.protocol.ProtocolKeyword;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -182,6 +187,50 @@ final class RedisConnection {
     /** Opens another connection with the same client. It must be closed before this one. */
     Mono<RedisConnection> openAnother(RedisConnectionSettings settings) {
         return connect(client, settings).map(another -> new RedisConnection(client, another, topology, Mono.empty()));
+    }
+
+    /** The ids of the nodes of a cluster that have slots; none for a single server. */
+    Set<String> primaries() {
+        return connection instanceof StatefulRedisClusterConnection<String, byte[]> cluster
+                ? cluster.getPartitions().stream()
+                        .filter(node -> !node.hasNoSlots())
+                        .map(RedisClusterNode::getNodeId)
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    /** Does work with new connections for subscriptions: one to each of these {@link #primaries}, or to the single server. */
+    Mono<Void> withSubscribers(
+            RedisConnectionSettings settings,
+            Set<String> primaries,
+            Function<List<StatefulRedisPubSubConnection<String, byte[]>>, Mono<Void>> work) {
+        return observed(Mono.using(
+                        () -> connectingSubscriber(settings),
+                        connecting -> Mono.fromFuture(connecting, true)
+                                .flatMapMany(opened -> nodesOf(opened, primaries))
+                                .collectList()
+                                .flatMap(work),
+                        // Lettuce waits for a lock when it closes a connection.
+                        connecting -> connecting.thenAcceptAsync(
+                                StatefulConnection::closeAsync, Schedulers.boundedElastic()::schedule))
+                .subscribeOn(Schedulers.boundedElastic()));
+    }
+
+    private CompletableFuture<? extends StatefulRedisPubSubConnection<String, byte[]>> connectingSubscriber(
+            RedisConnectionSettings settings) {
+        return client instanceof RedisClusterClient cluster
+                ? cluster.connectPubSubAsync(CODEC)
+                : ((RedisClient) client)
+                        .connectPubSubAsync(CODEC, RedisClientBuilder.uri(settings))
+                        .toCompletableFuture();
+    }
+
+    private static Flux<StatefulRedisPubSubConnection<String, byte[]>> nodesOf(
+            StatefulRedisPubSubConnection<String, byte[]> opened, Set<String> primaries) {
+        return opened instanceof StatefulRedisClusterPubSubConnection<String, byte[]> cluster
+                ? Flux.fromIterable(primaries).flatMap(id -> Mono.fromFuture(() -> cluster.getConnectionAsync(id), true)
+                        .subscribeOn(Schedulers.boundedElastic()))
+                : Flux.just(opened);
     }
 
     /** Creates a command without sending it. */

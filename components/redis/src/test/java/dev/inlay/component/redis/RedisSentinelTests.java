@@ -95,7 +95,7 @@ class RedisSentinelTests {
     }
 
     /** Sentinel asks the primary for its replicas and then announces itself there. */
-    private static void awaitThatSentinelKnowsAReplica(TestRedis primary) {
+    static void awaitThatSentinelKnowsAReplica(TestRedis primary) {
         await("the Sentinel to look around")
                 .atMost(LIMIT)
                 .until(() -> primary.commands().clientList().contains("name=sentinel-"));

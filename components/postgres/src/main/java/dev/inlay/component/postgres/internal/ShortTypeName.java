@@ -2,15 +2,21 @@ package dev.inlay.component.postgres.internal;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
+import dev.inlay.component.postgres.PostgresConfigurationStoreFactory;
 import dev.inlay.component.postgres.PostgresStateStoreFactory;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts {@code state.postgres}, Dapr's other name for {@code state.postgresql}. */
+/** Accepts Dapr's other names for the types of PostgreSQL, as {@code state.postgres} for {@code state.postgresql}. */
 public final class ShortTypeName implements ComponentFactorySource {
 
     @Override
     public @Nullable ComponentFactory find(String type) {
-        return type.strip().equalsIgnoreCase("state.postgres") ? new PostgresStateStoreFactory() : null;
+        return switch (type.strip().toLowerCase(Locale.ROOT)) {
+            case "state.postgres" -> new PostgresStateStoreFactory();
+            case "configuration.postgres" -> new PostgresConfigurationStoreFactory();
+            default -> null;
+        };
     }
 
     @Override

@@ -1,0 +1,100 @@
+package dev.inlay.component.postgres;
+
+import dev.inlay.configuration.ConfigurationItem;
+import dev.inlay.configuration.ConfigurationStore;
+import dev.inlay.configuration.internal.Items;
+import io.r2dbc.spi.Readable;
+import io.r2dbc.spi.Statement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Configuration in a table with the columns {@code key}, {@code value}, {@code version} and {@code metadata}. As in Dapr, a key can have
+ * several rows: that with the greatest version counts, and a version that is no whole number counts as -1. Where Dapr takes any
+ * of several rows, this store compares the texts, so that each read has the same result.
+ */
+final class PostgresConfigurationStore implements ConfigurationStore {
+
+    private static final String SELECT = """
+            select distinct on (key) key::text, coalesce(value::text, ''), coalesce(version::text, ''),
+              (select array_agg(array[entry.key, coalesce(entry.value, '')])
+               from json_each_text(case json_typeof(metadata::json) when 'object' then metadata::json end) entry)
+            from %s item %s
+            order by key, case when version::text ~ '^[-+]?[0-9]{1,18}$' then version::text::bigint else -1 end desc,
+              version::text desc, value::text""";
+
+    private final Database database;
+    private final String table;
+    private final Notifications notifications;
+
+    /** @param table quoted */
+    PostgresConfigurationStore(Database database, String table, Notifications notifications) {
+        this.database = database;
+        this.table = table;
+        this.notifications = notifications;
+    }
+
+    @Override
+    public Mono<Void> init() {
+        return get(Set.of(""), Map.of())
+                .then()
+                .onErrorMap(
+                        DatabaseException.class,
+                        error -> error.has(DatabaseException.NO_TABLE) || error.has(DatabaseException.NO_COLUMN)
+                                ? error.withAdvice(
+                                        "cure: create table " + table
+                                                + " (key text not null, value text not null, version text not null, metadata json)")
+                                : error);
+    }
+
+    @Override
+    public Mono<Map<String, ConfigurationItem>> get(Set<String> keys, Map<String, String> metadata) {
+        return database.inConnection(connection -> {
+            Statement select = keys.isEmpty()
+                    ? connection.createStatement(SELECT.formatted(table, ""))
+                    : connection
+                            .createStatement(SELECT.formatted(table, "where key = any($1)"))
+                            .bind(0, keys.toArray(String[]::new));
+            return Flux.from(select.execute())
+                    .concatMap(result -> result.map(PostgresConfigurationStore::item))
+                    .collect(Items::new, (items, item) -> items.put(item.getKey(), item.getValue()))
+                    .map(Items::asMap);
+        });
+    }
+
+    private static Map.Entry<String, ConfigurationItem> item(Readable row) {
+        Map<String, String> metadata = new HashMap<>();
+        for (String[] entry : Objects.requireNonNullElse(row.get(3, String[][].class), new String[0][])) {
+            metadata.put(entry[0], entry[1]);
+        }
+        return Map.entry(text(row, 0), new ConfigurationItem(text(row, 1), text(row, 2), metadata));
+    }
+
+    private static String text(Readable row, int column) {
+        return Objects.requireNonNullElse(row.get(column, String.class), "");
+    }
+
+    @Override
+    public Flux<Set<String>> watch(Set<String> keys, Map<String, String> metadata) {
+        return notifications.changes(metadata);
+    }
+
+    @Override
+    public Mono<Void> ping() {
+        return database.ping();
+    }
+
+    @Override
+    public String address() {
+        return database.address();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return Mono.fromRunnable(notifications::close).then(database.close());
+    }
+}

@@ -126,7 +126,7 @@ record RuntimePlan(
                         .toList();
     }
 
-    private static ValidatedComponents check(
+    static ValidatedComponents check(
             InlayRuntimes.Builder builder, ConfigurationManifest configuration, List<ComponentManifest> components) {
         return ComponentRegistry.builder(builder.options.app(), builder.time, builder.codec)
                 .categoryFields(BuildingBlocks.componentFields(builder.blocks()))

@@ -1,6 +1,7 @@
 package dev.inlay.test;
 
 import dev.inlay.component.Component;
+import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.error.StateError;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
@@ -57,7 +58,7 @@ record FailingComponent(
         } else if (method.getReturnType() == Mono.class && !operation.equals("close")) {
             return call(method, arguments)
                     .flatMap(values -> Mono.justOrEmpty(values.stream().findFirst()));
-        } else if (method.getReturnType() == Flux.class) {
+        } else if (method.getReturnType() == Flux.class && !(target instanceof ConfigurationStore)) {
             return call(method, arguments).flatMapIterable(values -> values);
         }
         return invokeTarget(method, arguments);
@@ -82,7 +83,7 @@ record FailingComponent(
 
     private Exception failure(String operation) {
         String message = "the test has made '" + name + "' unavailable";
-        if (target instanceof MessageBroker || target instanceof LockStore) {
+        if (target instanceof MessageBroker || target instanceof LockStore || target instanceof ConfigurationStore) {
             return new ConnectException(message);
         }
         StateError code =

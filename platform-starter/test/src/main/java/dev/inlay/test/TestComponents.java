@@ -5,10 +5,12 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.component.local.configuration.InMemoryConfigurationStore;
 import dev.inlay.component.local.lock.InMemoryLockStore;
 import dev.inlay.component.local.lock.InMemoryLockStoreFactory;
 import dev.inlay.component.local.pubsub.InMemoryBrokerFactory;
 import dev.inlay.component.local.state.InMemoryStateStoreFactory;
+import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;
@@ -28,6 +30,7 @@ final class TestComponents {
     private final VirtualScheduler scheduler;
     private final TestFaults faults;
     private final TestBindings bindings;
+    private final TestConfigurationStores configuration;
     private final Map<String, StoreSnapshot> stores = new ConcurrentHashMap<>();
     private final Map<String, InMemoryLockStore> lockStores = new ConcurrentHashMap<>();
 
@@ -35,6 +38,11 @@ final class TestComponents {
         this.bindings = bindings;
         this.scheduler = scheduler;
         this.faults = faults;
+        this.configuration = new TestConfigurationStores(scheduler);
+    }
+
+    TestConfigurationStores configuration() {
+        return configuration;
     }
 
     ComponentFactory decorate(ComponentFactory factory) {
@@ -76,6 +84,7 @@ final class TestComponents {
                 || factory instanceof InMemoryLockStoreFactory;
         Component component = factory.create(isInMemory ? context : withRealTime(context));
         if (!(component instanceof StateStore
+                || component instanceof ConfigurationStore
                 || component instanceof MessageBroker
                 || component instanceof LockStore)) {
             return component;
@@ -83,6 +92,8 @@ final class TestComponents {
         Runnable onInit = () -> {
             if (isInMemory && component instanceof StateStore store) {
                 stores.put(context.name(), new StoreSnapshot(store, context.time()));
+            } else if (component instanceof InMemoryConfigurationStore store) {
+                configuration.register(context.name(), store);
             } else if (component instanceof InMemoryLockStore store) {
                 lockStores.put(context.name(), store);
             }
@@ -115,12 +126,15 @@ final class TestComponents {
     }
 
     Mono<Void> takeSnapshot() {
-        return Flux.fromIterable(stores.values()).concatMap(StoreSnapshot::take).then();
+        return Flux.fromIterable(stores.values())
+                .concatMap(StoreSnapshot::take)
+                .then(Mono.fromRunnable(configuration::takeSnapshot));
     }
 
     Mono<Void> restoreSnapshot() {
         return Flux.fromIterable(stores.values())
                 .concatMap(StoreSnapshot::restore)
+                .then(Mono.fromRunnable(configuration::restoreSnapshot))
                 .then(Mono.fromRunnable(() -> lockStores.values().forEach(InMemoryLockStore::clear)));
     }
 }

@@ -84,6 +84,11 @@ class VirtualTimeAutoConfiguration {
     }
 
     @Bean
+    TestConfigurationStores inlayTestConfigurationStores(TestComponents components) {
+        return components.configuration();
+    }
+
+    @Bean
     InlayRuntimeCustomizer inlayVirtualTimeCustomizer(VirtualTime time, TestComponents components) {
         return builder -> builder.time(TimeSource.of(time.scheduler())).factoryDecorator(components::decorate);
     }

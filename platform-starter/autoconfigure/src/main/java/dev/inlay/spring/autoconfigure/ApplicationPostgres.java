@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -33,6 +34,13 @@ final class ApplicationPostgres {
         binder = Binder.get(context.getEnvironment());
         jdbc = details(context, "jdbc", "JdbcConnectionDetails");
         r2dbc = details(context, "r2dbc", "R2dbcConnectionDetails");
+    }
+
+    /** From properties only, before there are beans. */
+    ApplicationPostgres(Environment environment) {
+        binder = Binder.get(environment);
+        jdbc = null;
+        r2dbc = null;
     }
 
     private static @Nullable Object details(ApplicationContext context, String technology, String name) {

@@ -5,6 +5,8 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -27,6 +29,7 @@ public class InlayPostgresAutoConfiguration {
     private static final String PACKAGE = "dev.inlay.component.postgres.";
 
     static final String STATE_FACTORY = PACKAGE + "PostgresStateStoreFactory";
+    static final String CONFIGURATION_FACTORY = PACKAGE + "PostgresConfigurationStoreFactory";
 
     private static final List<String> SCHEMA_OWNERS = List.of(
             "org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer",
@@ -53,6 +56,11 @@ public class InlayPostgresAutoConfiguration {
     }
 
     @Bean
+    ComponentFactory inlayPostgresConfigurationStoreFactory(ApplicationContext context) {
+        return withApplicationsDatabase(CONFIGURATION_FACTORY, context);
+    }
+
+    @Bean
     ComponentFactory inlayPostgresLockStoreFactory(ApplicationContext context) {
         return withApplicationsDatabase(PACKAGE + "PostgresLockStoreFactory", context);
     }
@@ -64,9 +72,13 @@ public class InlayPostgresAutoConfiguration {
     }
 
     private static ComponentFactory withApplicationsDatabase(String factory, ApplicationContext context) {
-        Class<?> type = ClassUtils.resolveClassName(factory, context.getClassLoader());
+        return withDatabase(factory, context.getClassLoader(), () -> new ApplicationPostgres(context));
+    }
+
+    static ComponentFactory withDatabase(
+            String factory, @Nullable ClassLoader classes, Supplier<ApplicationPostgres> database) {
+        Class<?> type = ClassUtils.resolveClassName(factory, classes);
         return new DefaultConnectionFactory(
-                BeanUtils.instantiateClass(type, ComponentFactory.class),
-                SingletonSupplier.of(() -> new ApplicationPostgres(context)));
+                BeanUtils.instantiateClass(type, ComponentFactory.class), SingletonSupplier.of(database));
     }
 }

@@ -6,6 +6,7 @@ import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.redis.RedisBrokerFactory;
 import dev.inlay.component.redis.RedisClusterStoreFactory;
+import dev.inlay.component.redis.RedisConfigurationStoreFactory;
 import dev.inlay.component.redis.RedisConnectionSettings;
 import dev.inlay.component.redis.RedisLockStoreFactory;
 import dev.inlay.component.redis.RedisStateStoreFactory;
@@ -63,6 +64,13 @@ public class InlayRedisAutoConfiguration {
     RedisLockStoreFactory inlayRedisLockStoreFactory(
             ObjectProvider<ClientResources> resources, ObjectProvider<RedisConnectionSettings> defaultConnection) {
         return RedisLockStoreFactory.sharing(resources.getIfUnique(), defaultConnection.getIfUnique());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    RedisConfigurationStoreFactory inlayRedisConfigurationStoreFactory(
+            ObjectProvider<ClientResources> resources, ObjectProvider<RedisConnectionSettings> defaultConnection) {
+        return RedisConfigurationStoreFactory.sharing(resources.getIfUnique(), defaultConnection.getIfUnique());
     }
 
     @Bean

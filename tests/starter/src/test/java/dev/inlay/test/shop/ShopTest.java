@@ -11,6 +11,9 @@ import java.lang.annotation.RetentionPolicy;
         properties = {
             "spring.main.web-application-type=none",
             "inlay.resources-paths=src/test/resources/virtual-time-policies.yaml",
+            "spring.config.import=inlay:configuration:imported?prefix=imported.",
+            "inlay.components.settings.type=configuration.in-memory",
+            "inlay.components.settings.metadata.items=limit=5",
             "inlay.components.patient.type=state.in-memory",
             "inlay.components.stubborn.type=state.in-memory",
             "inlay.components.guarded.type=state.in-memory",

@@ -194,6 +194,7 @@ class TestFaultsTests extends ShopFixture {
     void aWrongNameIsRejectedWithTheRightOnes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> faults.fail("store"))
-                .withMessageContaining("guarded, lockstore, patient, pubsub, retrying, statestore, stubborn");
+                .withMessageContaining(
+                        "guarded, imported, lockstore, patient, pubsub, retrying, settings, statestore, stubborn");
     }
 }

@@ -77,6 +77,8 @@
     <re2j.version>1.8</re2j.version>
     <hivemq-mqtt-client.version>1.4.2</hivemq-mqtt-client.version>
     <dnsjava.version>3.6.4</dnsjava.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <greenmail.version>2.1.13</greenmail.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <!-- java-operator-sdk 5.3 is made for it. -->

@@ -1,5 +1,6 @@
 package dev.inlay.services.mqtt;
 
+import static dev.inlay.pubsub.Subscription.Type.PROGRAMMATIC;
 import static dev.inlay.services.mqtt.MqttFixture.eventually;
 import static dev.inlay.services.mqtt.MqttFixture.into;
 import static dev.inlay.services.mqtt.MqttFixture.publish;
@@ -10,13 +11,23 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.app.AppHealth;
+import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ResourceSource;
 import dev.inlay.pubsub.BrokerMessage;
+import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.pubsub.Subscription.Route;
+import dev.inlay.pubsub.TopicRegistry;
 import dev.inlay.services.mqtt.MqttFixture.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -225,6 +236,50 @@ class MqttTests {
             // The third one exceeds the window.
             assertThat(running).hasSize(expected);
             running.remove().success();
+        }
+    }
+
+    @Test
+    void a_runtime_gets_the_raw_message_of_a_device_and_passes_it_to_the_dead_letter_topic_when_it_fails() {
+        MessageBroker device = fixture.open(Map.of("consumerID", fixture.name + "-device"));
+        String letters = fixture.name + "-letters";
+        subscribed(device, letters, NONE, into(received));
+        await(device.publish(new BrokerMessage(orders, new byte[] {'4', '2'}, Map.of("retain", "true"))));
+        List<Object> data = new CopyOnWriteArrayList<>();
+        EventHandler failing = new EventHandler() {
+            @Override
+            public Type dataType() {
+                return String.class;
+            }
+
+            @Override
+            public Mono<Void> handle(List<Received> events) {
+                data.add(String.valueOf(events.get(0).event().data()));
+                return Mono.error(new IllegalStateException("never"));
+            }
+        };
+        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+                .component(ComponentManifest.of(
+                        "pubsub", "pubsub.mqtt", "v1", Map.of("url", SERVER.url()), ResourceSource.of("the test")))
+                .build();
+        runtime.client(TopicRegistry.class)
+                .register(
+                        new dev.inlay.pubsub.Subscription(
+                                "pubsub",
+                                fixture.name + "/#",
+                                List.of(new Route("", "fail")),
+                                letters,
+                                Map.of("rawPayload", "true"),
+                                PROGRAMMATIC),
+                        Map.of("fail", failing));
+        try {
+            await(runtime.start());
+            await(runtime.startInbound(AppHealth.alwaysHealthy()));
+
+            eventually(() -> assertThat(received).hasSize(1));
+            assertThat(data).containsExactly("42");
+        } finally {
+            await(runtime.stop());
         }
     }
 

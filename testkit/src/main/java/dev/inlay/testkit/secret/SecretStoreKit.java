@@ -1,16 +1,21 @@
 package dev.inlay.testkit.secret;
 
 import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inlay.component.Component;
+import dev.inlay.component.PermanentFailure;
 import dev.inlay.secret.SecretStore;
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.assertj.core.util.Throwables;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +59,23 @@ public abstract class SecretStoreKit implements ComponentRules {
      */
     protected boolean readsMissingSecretAsEmptyText() {
         return false;
+    }
+
+    /** A store without any secret, as in a folder that is empty or missing; null if the test has none. */
+    protected @Nullable SecretStore createEmptyStore() throws Exception {
+        return null;
+    }
+
+    /** A store that logs in with this password or token, which its service does not know; null if there is no login. */
+    protected @Nullable SecretStore createStoreWithWrongCredentials(String credential) throws Exception {
+        return null;
+    }
+
+    /**
+     * Restarts the backing service with its data, and returns when it serves requests again. Null if there is no service.
+     */
+    protected @Nullable Runnable serverRestart() {
+        return null;
     }
 
     @BeforeEach
@@ -125,6 +147,49 @@ public abstract class SecretStoreKit implements ComponentRules {
                 .flatMap(name -> store().get(name, Map.of()).map(entries -> Map.entry(name, entries)))
                 .collectMap(Map.Entry::getKey, Map.Entry::getValue));
         SINGLE.forEach((name, value) -> assertThat(read).containsEntry(name, Map.of(name, value)));
+    }
+
+    @Test
+    void a_store_without_secrets_is_no_error() throws Exception {
+        SecretStore empty = orSkip(createEmptyStore(), "empty store");
+        try {
+            await(empty.init());
+            assertThat(result(empty.getAll(Map.of()))).isEmpty();
+        } finally {
+            await(empty.close());
+        }
+    }
+
+    @Test
+    void wrong_credentials_are_a_permanent_failure_that_does_not_show_them() throws Exception {
+        String credential = "wrong-credential-4711";
+        SecretStore refused = orSkip(createStoreWithWrongCredentials(credential), "credentials");
+        try {
+            Throwable failure = failureOf(refused.init());
+            assertThat(failure)
+                    .isInstanceOfSatisfying(PermanentFailure.class, permanent -> assertThat(permanent.isPermanent())
+                            .isTrue());
+            assertThat(Throwables.getStackTrace(failure)).doesNotContain(credential);
+        } finally {
+            await(refused.close());
+        }
+    }
+
+    @Test
+    void secrets_are_read_after_a_restart_of_the_server() {
+        Runnable restart = orSkip(serverRestart(), "server to restart");
+        await(store().get("password", Map.of()));
+        restart.run();
+        Awaitility.await("the store to be usable again")
+                .atMost(Calls.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> secrets().equals(await(store().getAll(Map.of()))));
+        await(store().ping());
+    }
+
+    private static <T> T orSkip(@Nullable T optional, String what) {
+        assumeTrue(optional != null, () -> "skipped: the store's test has no " + what);
+        return Objects.requireNonNull(optional);
     }
 
     @Test

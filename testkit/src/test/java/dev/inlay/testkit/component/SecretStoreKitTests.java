@@ -16,7 +16,11 @@ class SecretStoreKitTests {
 
     @Test
     void aCorrectStorePasses() {
-        run(MapStore::new).assertPasses();
+        run(MapStore::new)
+                .assertPasses(
+                        "a_store_without_secrets_is_no_error",
+                        "wrong_credentials_are_a_permanent_failure_that_does_not_show_them",
+                        "secrets_are_read_after_a_restart_of_the_server");
     }
 
     @Test

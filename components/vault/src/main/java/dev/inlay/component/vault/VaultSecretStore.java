@@ -1,0 +1,124 @@
+package dev.inlay.component.vault;
+
+import dev.inlay.codec.JsonText;
+import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.secret.SecretStore;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Reads secrets from version 2 of Vault's key/value engine. Keeps none of them. */
+final class VaultSecretStore implements SecretStore {
+
+    /** The memory of an entry, beside its text. */
+    private static final long ENTRY_SIZE = 128;
+
+    private final VaultClient vault;
+    private final SecretPaths paths;
+    private final boolean isText;
+
+    /** @param isText whether a secret is one entry with all its JSON */
+    VaultSecretStore(VaultClient vault, SecretPaths paths, boolean isText) {
+        this.vault = vault;
+        this.paths = paths;
+        this.isText = isText;
+    }
+
+    @Override
+    public Mono<Void> init() {
+        return vault.open().then(vault.check());
+    }
+
+    @Override
+    public Mono<Void> ping() {
+        return vault.check();
+    }
+
+    @Override
+    public Mono<Map<String, String>> get(String name, Map<String, String> metadata) {
+        return Mono.defer(() -> read(name, SecretPaths.version(metadata)));
+    }
+
+    private Mono<Map<String, String>> read(String name, String version) {
+        String path = paths.secret(name, version);
+        return vault.get(path).filter(reply -> !reply.isAbsent()).map(reply -> {
+            byte[] data = reply.status() == 200 ? reply.json("data", "data") : null;
+            if (data == null || data[0] != '{') {
+                throw vault.unexpected(path, reply);
+            }
+            if (isText) {
+                return Map.of(name, VaultReply.text(data));
+            }
+            Map<String, String> entries = new LinkedHashMap<>();
+            JsonText.fields(data).forEach((key, value) -> entries.put(key, VaultReply.text(value)));
+            return entries;
+        });
+    }
+
+    @Override
+    public Mono<Map<String, Map<String, String>>> getAll(Map<String, String> metadata) {
+        return Mono.defer(() -> {
+                    String version = SecretPaths.version(metadata);
+                    Flux<Map.Entry<String, Map<String, String>>> secrets = names().flatMapSequential(
+                                    name -> read(name, version).map(entries -> Map.entry(name, entries)),
+                                    VaultClient.CONNECTIONS / 2);
+                    return BulkLimits.collect(secrets, secret -> sizeOf(secret.getValue()));
+                })
+                .map(secrets -> {
+                    Map<String, Map<String, String>> byName = new LinkedHashMap<>();
+                    secrets.forEach(secret -> byName.put(secret.getKey(), secret.getValue()));
+                    return byName;
+                });
+    }
+
+    /** The names of the secrets in all folders below the prefix. */
+    private Flux<String> names() {
+        Flux<String> all = list("").expand(name -> isFolder(name) ? list(name) : Flux.empty());
+        return BulkLimits.collect(all, name -> ENTRY_SIZE + name.length())
+                .flatMapIterable(names -> names)
+                .filter(name -> !isFolder(name));
+    }
+
+    private Flux<String> list(String folder) {
+        String path = paths.list(folder);
+        return vault.get(path)
+                .filter(reply -> !reply.isAbsent())
+                .flatMapIterable(reply -> {
+                    List<String> keys = reply.status() == 200 ? reply.texts("data", "keys") : null;
+                    if (keys == null) {
+                        throw vault.unexpected(path, reply);
+                    }
+                    return keys;
+                })
+                .map(key -> folder + key);
+    }
+
+    private static boolean isFolder(String name) {
+        return name.endsWith("/");
+    }
+
+    private static long sizeOf(Map<String, String> entries) {
+        return entries.entrySet().stream()
+                .mapToLong(entry ->
+                        ENTRY_SIZE + entry.getKey().length() + entry.getValue().length())
+                .sum();
+    }
+
+    /** As in Dapr's metadata API. */
+    @Override
+    public List<String> capabilities() {
+        return isText ? List.of() : List.of("MULTIPLE_KEY_VALUES_PER_SECRET");
+    }
+
+    @Override
+    public String address() {
+        return vault.address();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return vault.close();
+    }
+}

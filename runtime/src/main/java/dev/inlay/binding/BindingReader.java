@@ -2,11 +2,11 @@ package dev.inlay.binding;
 
 import dev.inlay.binding.internal.Directions;
 import dev.inlay.block.BlockContext;
+import dev.inlay.block.internal.ComponentSubscription;
+import dev.inlay.block.internal.DeliveryOutcomes;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.delivery.ComponentSubscription;
-import dev.inlay.internal.delivery.DeliveryOutcomes;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;

@@ -1,9 +1,9 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.block.BlockContext;
+import dev.inlay.block.internal.ComponentSubscription;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
-import dev.inlay.internal.delivery.ComponentSubscription;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.block.BlockContext;
+import dev.inlay.block.internal.DeliveryOutcomes;
+import dev.inlay.block.internal.RejectedEventException;
 import dev.inlay.component.ComponentHandle;
-import dev.inlay.internal.delivery.DeliveryOutcomes;
-import dev.inlay.internal.delivery.RejectedEventException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.Subscription.Batches;

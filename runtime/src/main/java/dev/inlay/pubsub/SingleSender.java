@@ -1,7 +1,7 @@
 package dev.inlay.pubsub;
 
 import dev.inlay.block.BlockContext;
-import dev.inlay.internal.delivery.DeliveryOutcomes;
+import dev.inlay.block.internal.DeliveryOutcomes;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.time.internal.Handoff;
 import reactor.core.publisher.Mono;

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.app.AppHealth;
+import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.metadata.RuntimeMetadata;
+import dev.inlay.metrics.DaprMetrics;
+import dev.inlay.metrics.MetricSettings;
+import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +75,25 @@ class BindingClientTests extends BindingFixture {
                 .isInstanceOfSatisfying(BindingCallException.class, error -> assertThat(error.isInvalidRequest())
                         .isTrue());
         assertThat(requests).hasSize(4);
+    }
+
+    @Test
+    void callsAndEventsAreCountedWithDaprsLabels() throws Exception {
+        DaprMetrics metrics =
+                new DaprMetrics(new AppIdentity("app", "shop"), MetricSettings.defaults(), TimeSource.system());
+        InlayRuntime runtime = start(binding("queue", ""), builder -> builder.metrics(metrics));
+        BindingClient client = runtime.client(BindingClient.class);
+        runtime.client(BindingRegistry.class).register("queue", (data, metadata) -> client.invoke("queue", "get", data)
+                .then());
+        runtime.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
+
+        nextReading().deliver("a", Map.of());
+
+        String labels = "{app_id=\"app\",component=\"queue\",namespace=\"shop\",";
+        assertThat(metrics.scrape())
+                .contains(
+                        "dapr_component_input_binding_count" + labels + "success=\"true\"} 1\n",
+                        "dapr_component_output_binding_count" + labels + "operation=\"get\",success=\"true\"} 1\n");
     }
 
     @Test

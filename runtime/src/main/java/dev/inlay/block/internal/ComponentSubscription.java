@@ -1,4 +1,4 @@
-package dev.inlay.internal.delivery;
+package dev.inlay.block.internal;
 
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;

@@ -1,6 +1,7 @@
-package dev.inlay.internal.delivery;
+package dev.inlay.block.internal;
 
 import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.delivery.Slot;
 import dev.inlay.resiliency.Outcomes;
 import dev.inlay.resiliency.StatusCode;
 import dev.inlay.time.TimeSource;

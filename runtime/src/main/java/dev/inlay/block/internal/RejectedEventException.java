@@ -1,4 +1,4 @@
-package dev.inlay.internal.delivery;
+package dev.inlay.block.internal;
 
 /** The application wants an event again. */
 public final class RejectedEventException extends RuntimeException {

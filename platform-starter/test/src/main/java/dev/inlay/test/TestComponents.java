@@ -104,9 +104,13 @@ final class TestComponents {
     }
 
     private Component fake(ComponentFactory factory, ComponentContext context) {
+        Component component = factory.create(context);
+        if (!(component instanceof BindingComponent binding)) {
+            return component;
+        }
         String name = context.name();
         return new FakeBinding(
-                (BindingComponent) factory.create(context),
+                binding,
                 factory.type().equals("bindings.cron"),
                 name,
                 bindings.register(name),

@@ -53,7 +53,7 @@ class S3BindingTests extends OutputBindingKit {
     }
 
     @AfterAll
-    static void stopServer() {
+    static void stopServer() throws IOException {
         server.close();
     }
 

@@ -52,9 +52,11 @@ final class SeaweedServer implements Restart, AutoCloseable {
                 "-filer.localSocket=filer.sock",
                 "-filer.port=" + ports.get(4),
                 "-filer.port.grpc=" + ports.get(5));
-        storage.awaitReady(() -> status("GET", "http://127.0.0.1:" + ports.get(0) + "/dir/assign") == 200
+        storage.awaitReady(() -> status("GET", "http://127.0.0.1:" + ports.get(0) + "/dir/assign?collection=kit") == 200
                 && status("POST", "http://127.0.0.1:" + ports.get(4) + "/buckets/kit/") == 201);
         gateway = startGateway();
+        // Version 4.18 takes no writes for 15 seconds after its first volume, which must not count for the timeout of a test.
+        storage.awaitReady(() -> status("PUT", "http://127.0.0.1:" + ports.get(4) + "/buckets/kit/ready") == 201);
     }
 
     private ChildProcess startGateway() {
@@ -86,7 +88,11 @@ final class SeaweedServer implements Restart, AutoCloseable {
                 (HttpURLConnection) URI.create(url).toURL().openConnection();
         try {
             connection.setRequestMethod(method);
-            connection.setReadTimeout(10_000);
+            connection.setReadTimeout(30_000);
+            if (method.equals("PUT")) {
+                connection.setDoOutput(true);
+                connection.getOutputStream().write(1);
+            }
             return connection.getResponseCode();
         } finally {
             connection.disconnect();
@@ -114,9 +120,13 @@ final class SeaweedServer implements Restart, AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         kill(gateway);
         kill(storage);
+        // No option moves these sockets.
+        for (String name : List.of("master-grpc-" + ports.get(1), "volume-grpc-" + ports.get(3), "filer-grpc-" + ports.get(5))) {
+            Files.deleteIfExists(Path.of("/tmp/seaweedfs-" + name + ".sock"));
+        }
     }
 
     /** An orderly end takes ten seconds. */

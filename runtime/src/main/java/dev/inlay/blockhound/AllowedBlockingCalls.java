@@ -41,7 +41,8 @@ public final class AllowedBlockingCalls implements BlockHoundIntegration {
         // TLS and name resolution need random numbers, which the JDK reads from /dev/urandom.
         builder.allowBlockingCallsInside("java.security.SecureRandom", "nextBytes");
         // The AWS SDK waits for its connections to close on Netty's global executor, which is no event loop.
-        builder.allowBlockingCallsInside("software.amazon.awssdk.http.nio.netty.internal.BetterSimpleChannelPool", "close");
+        builder.allowBlockingCallsInside(
+                "software.amazon.awssdk.http.nio.netty.internal.BetterSimpleChannelPool", "close");
         LETTUCE_LOCKS.forEach((type, methods) ->
                 methods.forEach(method -> builder.allowBlockingCallsInside("io.lettuce.core." + type, method)));
     }

@@ -55,7 +55,8 @@ final class SeaweedServer implements Restart, AutoCloseable {
         storage.awaitReady(() -> status("GET", "http://127.0.0.1:" + ports.get(0) + "/dir/assign?collection=kit") == 200
                 && status("POST", "http://127.0.0.1:" + ports.get(4) + "/buckets/kit/") == 201);
         gateway = startGateway();
-        // Version 4.18 takes no writes for 15 seconds after its first volume, which must not count for the timeout of a test.
+        // Version 4.18 takes no writes for 15 seconds after its first volume, which must not count for the timeout of a
+        // test.
         storage.awaitReady(() -> status("PUT", "http://127.0.0.1:" + ports.get(4) + "/buckets/kit/ready") == 201);
     }
 
@@ -124,7 +125,8 @@ final class SeaweedServer implements Restart, AutoCloseable {
         kill(gateway);
         kill(storage);
         // No option moves these sockets.
-        for (String name : List.of("master-grpc-" + ports.get(1), "volume-grpc-" + ports.get(3), "filer-grpc-" + ports.get(5))) {
+        for (String name :
+                List.of("master-grpc-" + ports.get(1), "volume-grpc-" + ports.get(3), "filer-grpc-" + ports.get(5))) {
             Files.deleteIfExists(Path.of("/tmp/seaweedfs-" + name + ".sock"));
         }
     }

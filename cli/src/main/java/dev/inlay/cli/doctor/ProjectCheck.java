@@ -98,7 +98,11 @@ final class ProjectCheck {
 
     private void addReasons(Validator.Reply reply) {
         reply.errors().forEach(error -> findings.add(Finding.of(Level.ERROR, error)));
-        reply.warnings().forEach(warning -> findings.add(Finding.of(Level.WARNING, warning)));
+        // In a file for kubectl, the objects of other kinds are no mistake.
+        reply.warnings().stream()
+                .filter(warning ->
+                        project.workloads.isEmpty() || !warning.matches(".* is skipped: apiVersion '[^']+' .*"))
+                .forEach(warning -> findings.add(Finding.of(Level.WARNING, warning)));
     }
 
     private static boolean isValid(List<Validator.Reply> all) {
@@ -144,19 +148,24 @@ final class ProjectCheck {
     /** Whether a file is in the folder of an application, and not in that of another one below it. */
     private static boolean isIn(TemplateApps.App app, Path file, TemplateApps template) {
         return template.apps().stream()
-                .map(TemplateApps.App::directory)
+                .map(ProjectCheck::sources)
                 .filter(file::startsWith)
                 .max(Comparator.comparingInt(Path::getNameCount))
-                .filter(app.directory()::equals)
+                .filter(sources(app)::equals)
                 .isPresent();
+    }
+
+    /** Java applications often run in the folder of their jar. */
+    private static Path sources(TemplateApps.App app) {
+        return app.directory().endsWith("target") ? app.directory().resolveSibling("") : app.directory();
     }
 
     /** A pod does not name its manifests or its source code, so the result says which manifests it holds for. */
     private void checkWorkload(Project.Workload workload) throws IOException {
         String subject = workload.appId() + " of " + project.relative(workload.file());
-        List<ManifestSet> candidates = nearest(
-                workload.file(),
-                sets.stream().filter(set -> !set.isConfiguration()).toList());
+        List<ManifestSet> candidates = nearest(workload.file(), sets).stream()
+                .filter(set -> !set.isConfiguration())
+                .toList();
         List<ManifestSet> configurations = nearest(
                 workload.file(),
                 sets.stream()

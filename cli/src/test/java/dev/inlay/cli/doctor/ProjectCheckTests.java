@@ -26,7 +26,7 @@ class ProjectCheckTests {
                 apps:
                 - {appDirPath: orders, command: [no-such-program]}
                 - {appDirPath: ., appID: billing}
-                - {appDirPath: shipping}
+                - {appDirPath: shipping/target, appID: shipping}
                 """);
         manifest("components/store.YAML", "Component", "store", "billing");
         write("orders/app.py", "import dapr");
@@ -58,6 +58,15 @@ class ProjectCheckTests {
                         "ERROR billing of k8s/billing.yaml does not run with k8s/dapr",
                         "GOOD orders of k8s/orders.yaml runs with k8s/dapr, k8s/dapr/tracing.yaml");
         assertThat(requests).allMatch(Validator.Request::kubernetes);
+    }
+
+    @Test
+    void aWorkloadBesideItsConfigurationIsNotCheckedWithTheComponentsOfOthers() throws IOException {
+        manifest("k8s/tracing.yaml", "Configuration", "tracing", "");
+        manifest("other/store.yaml", "Component", "store", "");
+        workload("orders", "tracing");
+
+        assertThat(findings()).endsWith("GOOD orders of k8s/orders.yaml runs with k8s/tracing.yaml");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.inlay.error.ErrorCode;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.internal.memory.MemoryLimitException;
+import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
@@ -32,8 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -42,12 +41,7 @@ import reactor.core.publisher.Mono;
 /** Stores state in PostgreSQL, in the same tables as Dapr. */
 final class PostgresStateStore implements StateStore, JoinableStore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresStateStore.class);
-
     private static final int PAGE_KEYS = 256;
-
-    /** Instances that live shorter than the interval must clean up, too. */
-    private static final Duration FIRST_CLEANUP = Duration.ofMinutes(1);
 
     private final ComponentContext context;
     private final Database database;
@@ -121,29 +115,11 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private void scheduleCleanup() {
-        if (cleanupInterval.toMillis() > 0) {
-            Duration first = cleanupInterval.compareTo(FIRST_CLEANUP) < 0 ? cleanupInterval : FIRST_CLEANUP;
-            cleanup.update(Flux.interval(first, cleanupInterval, context.time().scheduler())
-                    .onBackpressureDrop()
-                    .flatMap(tick -> cleanUp(), 1)
-                    .subscribe());
-        }
-    }
-
-    private Mono<Void> cleanUp() {
-        // A little less, so that this instance's own last cleanup does not count.
-        long recent = cleanupInterval.toMillis() / 10 * 9;
         Mono<Long> page = database.update(statements.deleteExpired, statement -> statement);
-        return database.update(statements.claimCleanup, statement -> statement.bind(0, recent))
-                .filter(claimed -> claimed > 0)
-                .flatMapMany(claimed -> page.expand(rows -> rows < StateStatements.PAGE_ROWS ? Mono.empty() : page))
-                .doOnError(error -> LOG.warn(
-                        "State store {} could not delete expired values and retries in {}: {}",
-                        context.name(),
-                        cleanupInterval,
-                        error.getMessage()))
-                .onErrorComplete()
-                .then();
+        ExpiryCleanup work = new ExpiryCleanup(
+                recent -> database.update(statements.claimCleanup, statement -> statement.bind(0, recent)),
+                page.map(rows -> rows >= StateStatements.PAGE_ROWS));
+        cleanup.update(work.schedule(context.name(), cleanupInterval, context.time()));
     }
 
     @Override

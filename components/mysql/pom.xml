@@ -17,6 +17,10 @@
       <artifactId>inlay-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-testkit</artifactId>
       <scope>test</scope>

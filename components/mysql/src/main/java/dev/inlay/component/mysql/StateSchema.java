@@ -1,0 +1,122 @@
+package dev.inlay.component.mysql;
+
+import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.sql.BlockingMigrator;
+import dev.inlay.internal.sql.SqlDialect;
+import dev.inlay.internal.sql.SqlFormat;
+import dev.inlay.internal.sql.VersionMark;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates Dapr's tables, and finds out what those that exist can hold. Blocks.
+ *
+ * @param table a checked name
+ * @param metadataTable a checked name
+ */
+record StateSchema(String table, String metadataTable) {
+
+    /** Each change of a table commits, and all of them can be repeated, so there is no lock. */
+    private static final SqlDialect DIALECT = new SqlDialect(
+            "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = '%s'",
+            List.of());
+
+    /** The most that fits into an index. */
+    private static final int KEY_LENGTH = 768;
+
+    /**
+     * The properties of a table.
+     *
+     * @param keyLength the maximum number of characters of a key
+     * @param isExact whether keys that differ in case, accents or trailing spaces are different rows
+     * @param parsesJson whether values are kept in MySQL's binary format, instead of as text
+     * @param exactKeys the statement that gives the table the keys of one that Inlay creates
+     */
+    record Columns(int keyLength, boolean isExact, boolean parsesJson, String exactKeys) {}
+
+    private record Column(String name, String type, long length, String collation) {}
+
+    /** @throws InvalidComponentException if a table of this name is of no use */
+    Columns prepare(Session session) throws SQLException {
+        String keyType = "VARCHAR(" + KEY_LENGTH + ") CHARACTER SET utf8mb4 COLLATE " + exactCollation(session);
+        String createMetadata = "CREATE TABLE IF NOT EXISTS `" + metadataTable
+                + "` (id VARCHAR(255) NOT NULL PRIMARY KEY, value TEXT NOT NULL)";
+        create(session, metadataTable, createMetadata, createMetadata);
+        create(session, table, createMetadata, """
+                CREATE TABLE IF NOT EXISTS `%s` (
+                  id %s NOT NULL PRIMARY KEY,
+                  value JSON NOT NULL,
+                  isbinary BOOLEAN NOT NULL,
+                  insertDate TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP,
+                  updateDate TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP,
+                  eTag VARCHAR(36) NOT NULL,
+                  expiredate TIMESTAMP NULL,
+                  row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT,
+                  INDEX expiredate_idx (expiredate),
+                  UNIQUE KEY row_id_uidx (row_id)
+                ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC""".formatted(table, keyType));
+        checkEngine(session);
+        return columns(session, "ALTER TABLE `" + table + "` MODIFY id " + keyType + " NOT NULL");
+    }
+
+    /** MariaDB and MySQL 8 each have a name for it. The one of MySQL 5.7 ignores trailing spaces. */
+    private static String exactCollation(Session session) throws SQLException {
+        List<String> names = session.query(
+                "SELECT collation_name FROM information_schema.collations"
+                        + " WHERE collation_name IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin') ORDER BY 1 DESC",
+                row -> row.getString(1));
+        return names.isEmpty() ? "utf8mb4_bin" : names.get(0);
+    }
+
+    /** Dapr records no version, so the first one is not recorded here either. */
+    private void create(Session session, String name, String createMetadata, String statement) throws SQLException {
+        String row = "'inlay-version-" + name + "'";
+        VersionMark mark = new VersionMark(
+                metadataTable,
+                createMetadata,
+                "SELECT CAST(value AS SIGNED) FROM `" + metadataTable + "` WHERE id = " + row,
+                version -> "REPLACE INTO `" + metadataTable + "` (id, value) VALUES (" + row + ", '" + version + "')");
+        SqlFormat format = new SqlFormat("the table " + name, mark, List.of(List.of(statement)), name);
+        new BlockingMigrator(session.connection(), DIALECT, format).migrate();
+    }
+
+    private void checkEngine(Session session) throws SQLException {
+        List<String> engines = session.query(
+                "SELECT engine FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?"
+                        + " AND engine IN ('MyISAM', 'Aria', 'MEMORY')",
+                row -> row.getString(1),
+                table);
+        if (!engines.isEmpty()) {
+            throw new InvalidComponentException("the table " + table + " has the engine " + engines.get(0)
+                    + ", which has no transactions (cure: ALTER TABLE `" + table + "` ENGINE = InnoDB)");
+        }
+    }
+
+    private Columns columns(Session session, String exactKeys) throws SQLException {
+        Map<String, Column> columns = new HashMap<>();
+        for (Column each : session.query(
+                "SELECT LOWER(column_name), data_type, character_maximum_length, COALESCE(collation_name, '')"
+                        + " FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = ?",
+                row -> new Column(row.getString(1), row.getString(2), row.getLong(3), row.getString(4)),
+                table)) {
+            columns.put(each.name(), each);
+        }
+        Column key = columns.get("id");
+        Column value = columns.get("value");
+        if (key == null || value == null || !columns.containsKey("isbinary") || !columns.containsKey("etag")) {
+            throw new InvalidComponentException("the table " + table
+                    + " lacks one of the columns id, value, isbinary and eTag (expected: another tableName)");
+        }
+        if (!columns.containsKey("expiredate")) {
+            throw new InvalidComponentException("the table " + table + " is from Dapr before 1.11 (cure: ALTER TABLE `"
+                    + table + "` ADD COLUMN expiredate TIMESTAMP NULL, ADD INDEX expiredate_idx (expiredate))");
+        }
+        return new Columns(
+                (int) Math.min(key.length(), Integer.MAX_VALUE),
+                key.collation().matches("|utf8mb4_(nopad|0900)_bin"),
+                value.type().equalsIgnoreCase("json"),
+                exactKeys);
+    }
+}

@@ -1,0 +1,297 @@
+package dev.inlay.component.mysql;
+
+import dev.inlay.error.StateError;
+import dev.inlay.state.Concurrency;
+import dev.inlay.state.EtagMismatchException;
+import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StateStoreException;
+import dev.inlay.state.StoreOperation;
+import dev.inlay.state.StoreSet;
+import dev.inlay.state.StoredValue;
+import dev.inlay.state.UnexpectedValueException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements on the state table. All methods block.
+ *
+ * <p>In a table that Dapr has created, {@code id = ?} also finds a key in another case, with other accents or with trailing spaces. So each
+ * statement compares the bytes as well, and a write that would replace the value of another key is refused.
+ */
+final class StateTable {
+
+    static final int PAGE_ROWS = 1_000;
+
+    /** Larger values of a bulk read are read one by one, so that a page has at most 4 MiB. */
+    private static final int MAX_VALUE_IN_PAGE = 16 << 10;
+
+    /** What a statement has beside its value, with the longest key twice. */
+    private static final int STATEMENT_BYTES = 8 << 10;
+
+    private static final String IS_LIVE = "(expiredate IS NULL OR expiredate > CURRENT_TIMESTAMP)";
+    private static final String IS_EXPIRED = "expiredate <= CURRENT_TIMESTAMP";
+    private static final String KEY_BYTES = "CAST(CONVERT(id USING utf8mb4) AS BINARY)";
+    private static final String HAS_KEY = "id = ? AND " + KEY_BYTES + " = CAST(? AS BINARY)";
+    private static final String HAS_ETAG = "CAST(eTag AS BINARY) = CAST(? AS BINARY) AND " + IS_LIVE;
+    private static final String EXPIRY = "CURRENT_TIMESTAMP + INTERVAL ? SECOND";
+    private static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
+
+    /** The beginning of a pattern, up to its first wildcard. */
+    private static final Pattern LITERAL = Pattern.compile("(?s)(?:[^%_\\\\]|\\\\.)++");
+
+    private final String table;
+    private final StateSchema schema;
+    private final StateSchema.Columns columns;
+    private final String select;
+    private final String upsert;
+    private final String insertIfAbsent;
+
+    /** @param column null if the value is too large for a page */
+    record Row(
+            String key,
+            @Nullable ValueColumn column,
+            String etag,
+            @Nullable Instant expiresAt) {
+
+        StoredValue stored() {
+            return new StoredValue(Objects.requireNonNull(column).value(), etag, expiresAt, Map.of());
+        }
+    }
+
+    StateTable(StateSchema schema, StateSchema.Columns columns) {
+        this.table = "`" + schema.table() + "`";
+        this.schema = schema;
+        this.columns = columns;
+        this.select = "SELECT value, " + OTHER_COLUMNS + " FROM " + table + " WHERE " + HAS_KEY + " AND " + IS_LIVE;
+        this.upsert = insertOrReplaceIf(
+                IS_EXPIRED + " OR " + KEY_BYTES + " = CAST(CONVERT(VALUES(id) USING utf8mb4) AS BINARY)");
+        this.insertIfAbsent = insertOrReplaceIf(IS_EXPIRED);
+    }
+
+    /** Assignments see the results of earlier ones, so the new ETag tells the others whether the condition held. */
+    private String insertOrReplaceIf(String condition) {
+        return "INSERT INTO " + table + " (value, isbinary, eTag, expiredate, id) VALUES (?, ?, ?, " + EXPIRY + ", ?)"
+                + " ON DUPLICATE KEY UPDATE eTag = IF(" + condition + ", VALUES(eTag), eTag)"
+                + Stream.of("id", "value", "isbinary", "expiredate")
+                        .map(column -> ", %1$s = IF(eTag = VALUES(eTag), VALUES(%1$s), %1$s)".formatted(column))
+                        .collect(Collectors.joining());
+    }
+
+    /** The row of a key, if it has one. */
+    List<Row> select(Session session, String key) throws SQLException {
+        return find(session, select, key);
+    }
+
+    /** The rows of some keys; empty if one of the keys has characters that the table cannot compare. */
+    Optional<List<Row>> selectAll(Session session, List<String> keys) throws SQLException {
+        String sql = "SELECT IF(LENGTH(value) <= " + MAX_VALUE_IN_PAGE + ", value, NULL), " + OTHER_COLUMNS + " FROM "
+                + table + " WHERE id IN (" + String.join(", ", Collections.nCopies(keys.size(), "?")) + ") AND "
+                + IS_LIVE;
+        Set<String> wanted = Set.copyOf(keys);
+        try {
+            return Optional.of(session.query(sql, StateTable::row, keys.toArray()).stream()
+                    .filter(row -> wanted.contains(row.key()))
+                    .toList());
+        } catch (SQLException e) {
+            return noneIfAboutCharacters(e, Optional.empty());
+        }
+    }
+
+    private static Row row(ResultSet row) throws SQLException {
+        String value = row.getString(1);
+        long expiry = row.getLong(4);
+        return new Row(
+                row.getString(5),
+                value == null ? null : new ValueColumn(value, row.getBoolean(2)),
+                row.getString(3),
+                expiry == 0 ? null : Instant.ofEpochSecond(expiry));
+    }
+
+    /** Whether keys with the same beginning are neighbours in the index. */
+    boolean findsKeysQuickly() {
+        return columns.isExact();
+    }
+
+    /** A page of keys. The range is explicit: the one that MariaDB derives from {@code LIKE} ends before the emoji. */
+    List<String> keysLike(Session session, String pattern, @Nullable String after) throws SQLException {
+        Matcher literal = LITERAL.matcher(pattern);
+        String first =
+                findsKeysQuickly() && literal.lookingAt() ? literal.group().replaceAll("(?s)\\\\(.)", "$1") : null;
+        String last = first == null
+                ? null
+                : first + Character.toString(Character.MAX_CODE_POINT).repeat(2);
+        String sql = "SELECT id FROM " + table + " WHERE (? IS NULL OR id BETWEEN ? AND ?) AND (? IS NULL OR id > ?)"
+                + " AND CONVERT(id USING utf8mb4) COLLATE utf8mb4_bin LIKE ? AND " + IS_LIVE + " ORDER BY id LIMIT "
+                + PAGE_ROWS;
+        return session.query(sql, row -> row.getString(1), first, first, last, after, after, pattern);
+    }
+
+    /** Whether the key is short enough to have a row. */
+    boolean canHold(String key) {
+        return key.codePointCount(0, key.length()) <= columns.keyLength();
+    }
+
+    /**
+     * Locks the key until the transaction ends.
+     *
+     * @throws UnexpectedValueException if it does not have this value
+     */
+    void require(Session session, ExpectedValue expected) throws SQLException {
+        String key = expected.key();
+        if (expected.value() == null) {
+            lockEvenIfAbsent(session, key);
+        }
+        List<Row> rows = find(session, select + " FOR UPDATE", key);
+        if (!expected.matches(rows.isEmpty() ? null : rows.get(0).stored())) {
+            throw new UnexpectedValueException(expected);
+        }
+    }
+
+    /** Only rows can be locked. One that this transaction has inserted and deleted keeps others waiting, too. */
+    private void lockEvenIfAbsent(Session session, String key) throws SQLException {
+        checkLength(key);
+        write(
+                session,
+                key,
+                "INSERT INTO " + table + " (id, value, isbinary, eTag, expiredate)"
+                        + " VALUES (?, 'null', 0, '', '2000-01-01') ON DUPLICATE KEY UPDATE eTag = eTag",
+                key);
+        session.update("DELETE FROM " + table + " WHERE id = ? AND " + IS_EXPIRED, key);
+    }
+
+    /**
+     * Applies a write or delete, with one statement that has an effect.
+     *
+     * @throws EtagMismatchException if the present value does not meet its conditions
+     */
+    void apply(Session session, StoreOperation operation) throws SQLException {
+        boolean isApplied = operation instanceof StoreSet set ? set(session, set) : delete(session, operation);
+        if (!isApplied) {
+            throw new EtagMismatchException(operation.key(), operation.etag(), null);
+        }
+    }
+
+    private boolean set(Session session, StoreSet set) throws SQLException {
+        String key = set.key();
+        checkLength(key);
+        ValueColumn value = ValueColumn.of(set.value(), columns.parsesJson());
+        long bytes = value.sentBytes() + STATEMENT_BYTES;
+        if (bytes > session.maxPacket()) {
+            throw refused("the value of key " + key + " needs a statement of " + bytes + " bytes (expected: at most "
+                    + session.maxPacket() + ", or a higher max_allowed_packet)");
+        }
+        Duration ttl = set.ttl();
+        // The column has whole seconds, and the present one has begun.
+        Long seconds = ttl == null || ttl.isZero() ? null : ttl.toSeconds() + 1;
+        String etag = UUID.randomUUID().toString();
+        if (set.etag() != null) {
+            String sql = "UPDATE " + table + " SET value = ?, isbinary = ?, eTag = ?, expiredate = " + EXPIRY
+                    + " WHERE " + HAS_KEY + " AND " + HAS_ETAG;
+            return write(session, key, sql, value.json(), value.isBinary(), etag, seconds, key, key, set.etag());
+        }
+        boolean isFirst = set.concurrency() == Concurrency.FIRST_WRITE;
+        if (write(
+                session, key, isFirst ? insertIfAbsent : upsert, value.json(), value.isBinary(), etag, seconds, key)) {
+            return true;
+        }
+        if (!isFirst || (!columns.isExact() && hasSimilarKey(session, key))) {
+            throw refusedKey(key, "differs from a stored key only in what the collation ignores, such as case");
+        }
+        return false;
+    }
+
+    private boolean hasSimilarKey(Session session, String key) throws SQLException {
+        return session.query("SELECT id FROM " + table + " WHERE id = ?", row -> row.getString(1), key).stream()
+                .anyMatch(stored -> !stored.equals(key));
+    }
+
+    private boolean write(Session session, String key, String sql, @Nullable Object... parameters) throws SQLException {
+        try {
+            return session.update(sql, parameters) > 0;
+        } catch (SQLException e) {
+            if (MySqlException.isAboutCharacters(e)) {
+                throw refusedKey(key, "has characters that the character set of the table lacks");
+            }
+            if (MySqlException.isAboutTime(e)) {
+                throw refused("the TTL of key " + key
+                        + " ends later than a TIMESTAMP can (expected: an end before 19 January 2038, or no TTL)");
+            }
+            throw e;
+        }
+    }
+
+    private boolean delete(Session session, StoreOperation delete) throws SQLException {
+        String key = delete.key();
+        String sql = "DELETE FROM " + table + " WHERE " + HAS_KEY;
+        try {
+            if (delete.etag() == null) {
+                session.update(sql, key, key);
+                return true;
+            }
+            return session.update(sql + " AND " + HAS_ETAG, key, key, delete.etag()) > 0;
+        } catch (SQLException e) {
+            return noneIfAboutCharacters(e, delete.etag() == null);
+        }
+    }
+
+    /** Each table has its own row, unlike in Dapr, where only one of the tables that share a metadata table is cleaned in an interval. */
+    long claimCleanup(Session session, long recentMillis) throws SQLException {
+        return session.update(
+                "INSERT INTO `" + schema.metadataTable() + "` (id, value) VALUES (?, NOW(3)) ON DUPLICATE KEY UPDATE"
+                        + " value = IF(CAST(value AS DATETIME(3)) <= NOW(3) - INTERVAL ? MICROSECOND, VALUES(value), value)",
+                "last-cleanup-" + schema.table(),
+                recentMillis * 1000);
+    }
+
+    /** Returns whether there may be more. */
+    boolean deleteExpired(Session session) throws SQLException {
+        return session.update("DELETE FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + PAGE_ROWS) == PAGE_ROWS;
+    }
+
+    private static List<Row> find(Session session, String sql, String key) throws SQLException {
+        try {
+            return session.query(sql, StateTable::row, key, key);
+        } catch (SQLException e) {
+            return noneIfAboutCharacters(e, List.of());
+        }
+    }
+
+    /** No row has a key with characters that the table lacks. */
+    private static <T> T noneIfAboutCharacters(SQLException error, T none) throws SQLException {
+        if (MySqlException.isAboutCharacters(error)) {
+            return none;
+        }
+        throw error;
+    }
+
+    /** The server would cut trailing spaces off even in strict mode. */
+    private void checkLength(String key) {
+        if (!canHold(key)) {
+            throw refused("a key has " + key.codePointCount(0, key.length())
+                    + " characters with its prefix (expected: at most " + columns.keyLength()
+                    + (columns.isExact() ? "" : ", or more after " + columns.exactKeys()) + ")");
+        }
+    }
+
+    private StateStoreException refusedKey(String key, String fault) {
+        return refused("key " + key + " " + fault + " (cure: " + columns.exactKeys() + ")");
+    }
+
+    private static StateStoreException refused(String message) {
+        return new StateStoreException(StateError.SAVE, message, null);
+    }
+}

@@ -107,6 +107,16 @@ final class Database {
         return settings.address();
     }
 
+    /** Whether the connections lead to a pooler, so that all work is in a transaction. */
+    boolean isPooled() {
+        return connector.isPooled();
+    }
+
+    /** Later work opens new ones. */
+    void closeConnections() {
+        replace(currentPool());
+    }
+
     int maxConnections() {
         return settings.maxConnections();
     }

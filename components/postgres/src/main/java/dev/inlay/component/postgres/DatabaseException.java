@@ -104,6 +104,11 @@ public final class DatabaseException extends InlayException implements Permanent
         return new DatabaseException(code, getMessage() + " (" + advice + ")", this);
     }
 
+    /** @param prefix the first two characters of a code */
+    boolean isOfClass(String prefix) {
+        return code.startsWith(prefix);
+    }
+
     boolean has(String otherCode) {
         return code.equals(otherCode);
     }

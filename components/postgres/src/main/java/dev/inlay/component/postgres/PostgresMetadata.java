@@ -176,8 +176,10 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
                 // The search reads jars, possibly on an event loop, for codecs of types that no component uses.
                 .autodetectExtensions(false)
                 .preparedStatementCacheQueries(isCaching ? -1 : 0)
-                .codecRegistrar((connection, allocator, registry) ->
-                        Mono.fromRunnable(() -> registry.addFirst(new ByteArraysCodec(allocator))))
+                .codecRegistrar((connection, allocator, registry) -> Mono.fromRunnable(() -> {
+                    registry.addFirst(new ByteArraysCodec(allocator));
+                    registry.addFirst(new TextCodec());
+                }))
                 .tcpKeepAlive(!"0".equals(settings.get("keepalives")))
                 .loopResources(StartupFilter.LOOPS)
                 .options(startup)

@@ -2,6 +2,7 @@ package dev.inlay.component.postgres.internal;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
+import dev.inlay.component.postgres.PostgresBindingFactory;
 import dev.inlay.component.postgres.PostgresConfigurationStoreFactory;
 import dev.inlay.component.postgres.PostgresStateStoreFactory;
 import java.util.Locale;
@@ -15,6 +16,7 @@ public final class ShortTypeName implements ComponentFactorySource {
         return switch (type.strip().toLowerCase(Locale.ROOT)) {
             case "state.postgres" -> new PostgresStateStoreFactory();
             case "configuration.postgres" -> new PostgresConfigurationStoreFactory();
+            case "bindings.postgres" -> new PostgresBindingFactory();
             default -> null;
         };
     }

@@ -42,7 +42,7 @@ public final class TestFaults {
     private Fault find(String component) {
         Fault fault = faults.get(component);
         if (fault == null) {
-            throw new IllegalArgumentException("there is no state store, lock store, broker or binding '" + component
+            throw new IllegalArgumentException("there is no store, broker or binding '" + component
                     + "' (expected: one of " + String.join(", ", new TreeSet<>(faults.keySet())) + ")");
         }
         return fault;

@@ -13,6 +13,7 @@ import dev.inlay.testkit.configuration.ConfigurationStoreKit;
 import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.testkit.postgres.PostgresPair;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -176,6 +177,24 @@ class PostgresConfigurationStoreKitTests extends ConfigurationStoreKit {
         }
         assertThatThrownBy(() -> manifest().with("table", "a\"b").create(ConfigurationStore.class))
                 .hasMessageContaining("'table'");
+    }
+
+    @Test
+    void theTriggerOfTheGuideReportsBothKeysOfARenamedItem() throws IOException, SQLException {
+        String guide = Files.readString(Path.of("../../docs/configuration.md"));
+        execute(guide.replaceFirst("(?s).*?```sql(.*?)```.*", "$1"));
+        ConfigurationStore store = manifest()
+                .with("table", "settings")
+                .with("notifyChannel", "settings")
+                .create(ConfigurationStore.class);
+        Map<String, ConfigurationItem> view = follow(store);
+
+        execute("insert into settings values ('old', repeat('x', 10000), '1')");
+        eventually(() -> assertThat(view).containsOnlyKeys("old"));
+        execute("update settings set key = 'new'");
+
+        eventually(() -> assertThat(view).containsOnlyKeys("new"));
+        await(store.close());
     }
 
     @Test

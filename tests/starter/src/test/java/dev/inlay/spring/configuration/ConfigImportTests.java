@@ -214,6 +214,26 @@ class ConfigImportTests {
     }
 
     @Test
+    void anOptionalImportGetsItsPropertiesWhenTheServerHasStarted() throws IOException {
+        int port = EmbeddedRedis.freePort();
+        try (ConfigurableApplicationContext context = start(
+                        Shop.class,
+                        "spring.config.import=optional:inlay:configuration:config",
+                        "inlay.isolated=true",
+                        "inlay.components.config.type=configuration.redis",
+                        "inlay.components.config.ignore-errors=true",
+                        "inlay.components.config.init-timeout=200ms",
+                        "inlay.components.config.metadata.redisHost=127.0.0.1:" + port);
+                EmbeddedRedis redis = EmbeddedRedis.start(port)) {
+            ConfigurableEnvironment environment = context.getEnvironment();
+
+            redis.commands().set("limit", "5");
+
+            await().atMost(Calls.TIMEOUT).until(() -> "5".equals(environment.getProperty("limit")));
+        }
+    }
+
+    @Test
     void inKubernetesTheStoreComesFromTheOperator() throws IOException {
         try (FakeControlPlane controlPlane = FakeControlPlane.start()) {
             controlPlane.put("Component", "config", """

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.docs.configuration;
+
+import org.jspecify.annotations.NullMarked;

@@ -8,5 +8,5 @@ spec:
     - name: items
       value: |
         a=1
-        b/c d=grüße
+        b/c\ d=grüße
         e=3

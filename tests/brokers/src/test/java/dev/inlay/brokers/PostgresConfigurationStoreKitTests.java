@@ -6,6 +6,7 @@ import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.testkit.component.TestManifest;
@@ -23,10 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 
@@ -172,7 +179,9 @@ class PostgresConfigurationStoreKitTests extends ConfigurationStoreKit {
                 List.of(List.of("table", "missing", "create table \"missing\""), List.of("user", "nobody", "nobody"))) {
             ConfigurationStore store =
                     manifest().with(mistake.get(0), mistake.get(1)).create(ConfigurationStore.class);
-            assertThat(failureOf(store.init())).hasMessageContaining(mistake.get(2));
+            Throwable failure = failureOf(store.init());
+            assertThat(failure).hasMessageContaining(mistake.get(2));
+            assertThat(failure instanceof InvalidComponentException).isEqualTo(mistake.contains("user"));
             await(store.close());
         }
         assertThatThrownBy(() -> manifest().with("table", "a\"b").create(ConfigurationStore.class))
@@ -196,6 +205,41 @@ class PostgresConfigurationStoreKitTests extends ConfigurationStoreKit {
         eventually(() -> assertThat(view).containsOnlyKeys("new"));
         await(store.close());
     }
+
+    @Test
+    void anImportedSecretLogsInTheDataSourceAndTheImportedStoreThatSharesItsDatabase(@TempDir Path folder)
+            throws IOException, SQLException {
+        execute("create user imported; grant select on \"order\" to imported");
+        write(Map.of("shop.limit", ConfigurationItem.of("5")));
+        Path secrets = Files.writeString(folder.resolve("secrets.json"), "{\"username\": \"imported\"}");
+
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--spring.config.name=none",
+                        "--spring.application.name=shop",
+                        "--spring.config.import=inlay:configuration:config/shop.limit,inlay:secrets:vault?prefix=spring.datasource.",
+                        "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + servers.primaryPort() + "/postgres",
+                        "--inlay.components.vault.type=secretstores.local.file",
+                        "--inlay.components.vault.metadata.secretsFile=" + secrets,
+                        "--inlay.components.config.type=configuration.postgresql",
+                        "--inlay.components.config.init-timeout=30s",
+                        "--inlay.components.config.metadata.table=order",
+                        "--inlay.components.config.metadata.notifyChannel=config")) {
+            try (Connection connection = context.getBean(DataSource.class).getConnection()) {
+                assertThat(connection.getMetaData().getUserName()).isEqualTo("imported");
+            }
+            Environment environment = context.getEnvironment();
+            assertThat(environment.getProperty("shop.limit")).isEqualTo("5");
+
+            write(Map.of("shop.limit", ConfigurationItem.of("6")));
+
+            eventually(() -> assertThat(environment.getProperty("shop.limit")).isEqualTo("6"));
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class Shop {}
 
     @Test
     void aReadHasALimit() throws SQLException {

@@ -1,8 +1,10 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.configuration.internal.Items;
+import dev.inlay.error.ErrorMessages;
 import io.r2dbc.spi.Readable;
 import io.r2dbc.spi.Statement;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ final class PostgresConfigurationStore implements ConfigurationStore {
             order by key, case when version::text ~ '^[-+]?[0-9]{1,18}$' then version::text::bigint else -1 end desc,
               version::text desc, value::text""";
 
+    private static final Set<String> LOGIN_REFUSED = Set.of("28000", "28P01");
+
     private final Database database;
     private final String table;
     private final Notifications notifications;
@@ -40,15 +44,18 @@ final class PostgresConfigurationStore implements ConfigurationStore {
 
     @Override
     public Mono<Void> init() {
-        return get(Set.of(""), Map.of())
-                .then()
-                .onErrorMap(
-                        DatabaseException.class,
-                        error -> error.has(DatabaseException.NO_TABLE) || error.has(DatabaseException.NO_COLUMN)
-                                ? error.withAdvice(
-                                        "cure: create table " + table
-                                                + " (key text not null, value text not null, version text not null, metadata json)")
-                                : error);
+        return get(Set.of(""), Map.of()).then().onErrorMap(DatabaseException.class, this::explain);
+    }
+
+    /** A missing table is not permanent: the application's migrations may be about to create it. */
+    private Throwable explain(DatabaseException error) {
+        if (LOGIN_REFUSED.stream().anyMatch(error::has)) {
+            return new InvalidComponentException(ErrorMessages.of(error));
+        }
+        String columns = "(key text not null, value text not null, version text not null, metadata json)";
+        return error.has(DatabaseException.NO_TABLE) || error.has(DatabaseException.NO_COLUMN)
+                ? error.withAdvice("cure: create table " + table + " " + columns)
+                : error;
     }
 
     @Override

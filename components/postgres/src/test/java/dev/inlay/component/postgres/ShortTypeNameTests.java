@@ -14,6 +14,8 @@ class ShortTypeNameTests {
                 .singleElement()
                 .satisfies(source -> {
                     assertThat(source.find("state.postgres")).isInstanceOf(PostgresStateStoreFactory.class);
+                    assertThat(source.find("configuration.postgres"))
+                            .isInstanceOf(PostgresConfigurationStoreFactory.class);
                     assertThat(source.find("state.mysql")).isNull();
                 });
     }

@@ -1,9 +1,11 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.component.ComponentContext;
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.configuration.internal.Items;
+import dev.inlay.error.ErrorMessages;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.ScanArgs;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +30,14 @@ final class RedisConfigurationStore implements ConfigurationStore {
 
     @Override
     public Mono<Void> init() {
-        return link.open(() -> LuaScript.LOCK, opened -> Mono.empty());
+        return link.open(() -> LuaScript.LOCK, opened -> Mono.empty())
+                .onErrorMap(
+                        RedisConfigurationStore::isLoginRefused,
+                        error -> new InvalidComponentException(ErrorMessages.of(error)));
+    }
+
+    private static boolean isLoginRefused(Throwable error) {
+        return ErrorMessages.of(ErrorMessages.rootCause(error)).matches("(WRONGPASS|NOAUTH|ERR invalid password).*");
     }
 
     @Override

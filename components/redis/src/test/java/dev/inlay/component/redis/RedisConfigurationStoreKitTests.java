@@ -5,6 +5,7 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.testkit.component.Calls;
@@ -199,6 +200,7 @@ class RedisConfigurationStoreKitTests extends ConfigurationStoreKit {
         assertThat(failureOf(reader.with("redisPassword", "wr0ng")
                         .create(ConfigurationStore.class)
                         .init()))
+                .isInstanceOf(InvalidComponentException.class)
                 .hasMessageContaining("password")
                 .hasMessageNotContaining("wr0ng");
     }

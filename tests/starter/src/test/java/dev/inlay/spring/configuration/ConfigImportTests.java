@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,6 +215,7 @@ class ConfigImportTests {
     }
 
     @Test
+    @Tag("slow")
     void anOptionalImportGetsItsPropertiesWhenTheServerHasStarted() throws IOException {
         int port = EmbeddedRedis.freePort();
         try (ConfigurableApplicationContext context = start(

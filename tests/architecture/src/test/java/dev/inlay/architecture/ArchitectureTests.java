@@ -70,6 +70,7 @@ class ArchitectureTests {
                     .and(DescribedPredicate.not(resideInAnyPackage(
                             STARTER,
                             TEST_SUPPORT,
+                            "dev.inlay.sidecar.modules..",
                             "dev.inlay.testkit..",
                             "dev.inlay.samples..",
                             "dev.inlay.benchmarks.."))))
@@ -81,7 +82,8 @@ class ArchitectureTests {
 
     @ArchTest
     static final ArchRule componentsDoNotDependOnEachOther = slices().matching(
-                    "dev.inlay.component.(local|sqlite|redis|kafka|rabbitmq|postgres|mdns|middleware|kubernetes|pluggable)..")
+                    "dev.inlay.component.(local|sqlite|redis|kafka|rabbitmq|postgres|mdns|middleware|kubernetes|pluggable"
+                            + "|crypto|mongodb|mqtt|mysql|s3|smtp|vault)..")
             .should()
             .notDependOnEachOther()
             .because("applications can use any subset of the component modules");

@@ -180,6 +180,16 @@ class PostgresBindingKitTests extends OutputBindingKit {
     }
 
     @Test
+    void a_script_that_is_refused_as_read_only_after_a_commit_is_not_repeated() {
+        String script = "begin; insert into orders values (1); commit; begin read only; delete from orders";
+
+        assertThat(Calls.failureOf(binding().invoke(request("exec", script, ""))))
+                .hasMessageContaining("read-only");
+
+        assertThat(query(binding(), "select count(*) from orders", "")).isEqualTo("[[1]]");
+    }
+
+    @Test
     void values_and_parameters_of_the_usual_types_are_converted() {
         VALUES.forEach(each ->
                 assertThat(query(binding(), "select " + each.get(0), "")).isEqualTo("[[" + each.get(1) + "]]"));

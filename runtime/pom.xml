@@ -112,6 +112,12 @@
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <!-- For JSON Web Keys in dev.inlay.crypto.internal. -->
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
       <!-- For dev.inlay.internal.oauth. The modules that use that package declare it. -->
       <optional>true</optional>

@@ -7,6 +7,7 @@ import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.configuration.ConfigurationBlock;
+import dev.inlay.crypto.CryptoBlock;
 import dev.inlay.invoke.InvokeBlock;
 import dev.inlay.job.JobBlock;
 import dev.inlay.lock.LockBlock;
@@ -35,6 +36,7 @@ public final class BuildingBlocks {
                 new SecretBlock(),
                 new ConfigurationBlock(),
                 new LockBlock(),
+                new CryptoBlock(),
                 new InvokeBlock(),
                 new ActorBlock(),
                 new PubsubBlock(),

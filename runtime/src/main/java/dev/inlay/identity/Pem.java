@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -145,6 +147,43 @@ public final class Pem {
             }
         }
         throw new IllegalArgumentException("the private key is incomplete, or its algorithm is not supported");
+    }
+
+    /**
+     * The first public key in a text: as X.509 has it, in the older format of RSA (PKCS #1), or that of a certificate.
+     *
+     * @throws IllegalArgumentException if there is none that can be read
+     */
+    public static PublicKey publicKey(String pem) {
+        for (Block block : blocks(pem)) {
+            switch (block.type()) {
+                case "CERTIFICATE" -> {
+                    return certificates(pem).get(0).getPublicKey();
+                }
+                case "PUBLIC KEY" -> {
+                    return ofX509(block.decode());
+                }
+                case "RSA PUBLIC KEY" -> {
+                    return ofX509(Der.encode(
+                            Der.SEQUENCE,
+                            Der.encode(Der.SEQUENCE, RSA_KEY),
+                            Der.encode(Der.BIT_STRING, new byte[1], block.decode())));
+                }
+                default -> {}
+            }
+        }
+        throw new IllegalArgumentException("there is no key or certificate in PEM form");
+    }
+
+    private static PublicKey ofX509(byte[] bytes) {
+        for (String algorithm : ALGORITHMS) {
+            try {
+                return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(bytes));
+            } catch (GeneralSecurityException e) {
+                // try the next algorithm
+            }
+        }
+        throw new IllegalArgumentException("the public key is incomplete, or its algorithm is not supported");
     }
 
     /** Writes certificates. */

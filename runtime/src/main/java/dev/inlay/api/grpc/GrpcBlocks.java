@@ -17,7 +17,7 @@ final class GrpcBlocks {
                 new BindingMethods(backend),
                 new ConfigurationMethods(backend),
                 new LockMethods(backend),
-                new CryptoMethods(),
+                new CryptoMethods(backend),
                 new ActorMethods(backend),
                 new JobMethods(backend),
                 new WorkflowMethods(),

@@ -18,7 +18,7 @@ final class HttpBlocks {
                 new BindingEndpoints(backend),
                 new ConfigurationEndpoints(backend),
                 new LockEndpoints(backend),
-                new CryptoEndpoints(),
+                new CryptoEndpoints(backend),
                 new ActorEndpoints(backend),
                 new JobEndpoints(backend),
                 new FailedTriggerEndpoints(backend),

@@ -17,6 +17,8 @@ public final class ModuleSource implements ComponentFactorySource {
             "bindings.smtp",
             "crypto.dapr.jwks",
             "crypto.dapr.localstorage",
+            "crypto.jwks",
+            "crypto.localstorage",
             "pubsub.mqtt",
             "pubsub.mqtt3",
             "secretstores.hashicorp.vault",

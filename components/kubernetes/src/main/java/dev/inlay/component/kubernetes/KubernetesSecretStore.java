@@ -54,6 +54,10 @@ final class KubernetesSecretStore implements SecretStore {
 
     @Override
     public Mono<Map<String, String>> get(String name, Map<String, String> metadata) {
+        return getBytes(name, metadata).map(KubernetesSecretStore::texts);
+    }
+
+    Mono<Map<String, byte[]>> getBytes(String name, Map<String, String> metadata) {
         return Mono.defer(() -> server().get(path(metadata) + "/" + Names.checked("secret", name)))
                 .map(KubernetesSecretStore::entries);
     }
@@ -73,16 +77,21 @@ final class KubernetesSecretStore implements SecretStore {
         if (item instanceof Map<?, ?> secret
                 && secret.get("metadata") instanceof Map<?, ?> metadata
                 && metadata.get("name") instanceof String name) {
-            secrets.put(name, entries(secret));
+            secrets.put(name, texts(entries(secret)));
         }
     }
 
-    private static Map<String, String> entries(Map<?, ?> secret) {
-        Map<String, String> entries = new HashMap<>();
+    private static Map<String, String> texts(Map<String, byte[]> entries) {
+        Map<String, String> texts = new HashMap<>();
+        entries.forEach((key, value) -> texts.put(key, new String(value, StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    private static Map<String, byte[]> entries(Map<?, ?> secret) {
+        Map<String, byte[]> entries = new HashMap<>();
         if (secret.get("data") instanceof Map<?, ?> data) {
-            data.forEach((key, value) -> entries.put(
-                    String.valueOf(key),
-                    new String(Base64.getDecoder().decode(String.valueOf(value)), StandardCharsets.UTF_8)));
+            data.forEach((key, value) ->
+                    entries.put(String.valueOf(key), Base64.getDecoder().decode(String.valueOf(value))));
         }
         return entries;
     }

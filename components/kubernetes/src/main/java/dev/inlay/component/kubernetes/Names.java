@@ -15,8 +15,12 @@ final class Names {
 
     private Names() {}
 
+    static boolean isValid(String name) {
+        return SUBDOMAIN.matcher(name).matches() && !name.contains("..");
+    }
+
     static String checked(String what, String name) {
-        if (!SUBDOMAIN.matcher(name).matches() || name.contains("..")) {
+        if (!isValid(name)) {
             throw new InlayException(
                     CommonError.BAD_REQUEST,
                     what + " '" + name

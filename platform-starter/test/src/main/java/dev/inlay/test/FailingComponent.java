@@ -2,6 +2,7 @@ package dev.inlay.test;
 
 import dev.inlay.component.Component;
 import dev.inlay.configuration.ConfigurationStore;
+import dev.inlay.crypto.CryptoProvider;
 import dev.inlay.error.StateError;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
@@ -83,7 +84,10 @@ record FailingComponent(
 
     private Exception failure(String operation) {
         String message = "the test has made '" + name + "' unavailable";
-        if (target instanceof MessageBroker || target instanceof LockStore || target instanceof ConfigurationStore) {
+        if (target instanceof MessageBroker
+                || target instanceof CryptoProvider
+                || target instanceof LockStore
+                || target instanceof ConfigurationStore) {
             return new ConnectException(message);
         }
         StateError code =

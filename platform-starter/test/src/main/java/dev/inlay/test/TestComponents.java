@@ -11,6 +11,7 @@ import dev.inlay.component.local.lock.InMemoryLockStoreFactory;
 import dev.inlay.component.local.pubsub.InMemoryBrokerFactory;
 import dev.inlay.component.local.state.InMemoryStateStoreFactory;
 import dev.inlay.configuration.ConfigurationStore;
+import dev.inlay.crypto.CryptoProvider;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;
@@ -86,6 +87,7 @@ final class TestComponents {
         if (!(component instanceof StateStore
                 || component instanceof ConfigurationStore
                 || component instanceof MessageBroker
+                || component instanceof CryptoProvider
                 || component instanceof LockStore)) {
             return component;
         }

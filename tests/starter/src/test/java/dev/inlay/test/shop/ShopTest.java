@@ -16,6 +16,7 @@ import java.lang.annotation.RetentionPolicy;
             "inlay.components.settings.metadata.items=limit=5",
             "inlay.components.patient.type=state.in-memory",
             "inlay.components.stubborn.type=state.in-memory",
+            "inlay.components.keys.type=crypto.in-memory",
             "inlay.components.guarded.type=state.in-memory",
             "inlay.components.retrying.type=pubsub.in-memory"
         })

@@ -35,6 +35,7 @@ public abstract class HttpWireKit {
             "invoke.wire",
             "secrets.wire",
             "bindings.wire",
+            "crypto.wire",
             "runtime.wire",
             "unconfigured.wire",
             "jobs.wire",
@@ -58,10 +59,16 @@ public abstract class HttpWireKit {
         return false;
     }
 
+    /** Whether the runtime has the components of {@code inlay-component-crypto}. */
+    protected boolean hasCryptography() {
+        return false;
+    }
+
     @TestFactory
     final Stream<DynamicContainer> every_request_gets_the_expected_response() {
         // Dapr has no lock store or configuration store without a server.
         return Stream.concat(FILES.stream(), isDaprd() ? Stream.empty() : Stream.of("locks.wire", "configuration.wire"))
+                .filter(file -> hasCryptography() || !file.equals("crypto.wire"))
                 .map(WireFile::read)
                 .map(file -> dynamicContainer(
                         file.name(),

@@ -28,6 +28,11 @@ class DaprdHttpWireTests extends HttpWireKit {
     }
 
     @Override
+    protected boolean hasCryptography() {
+        return true;
+    }
+
+    @Override
     protected WireTarget start(WireSetup setup) throws IOException {
         return new ProcessTarget(List.of(System.getenv("DAPR_BIN")), Files.createTempDirectory(folder, "daprd"), setup);
     }

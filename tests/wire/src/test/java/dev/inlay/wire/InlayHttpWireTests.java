@@ -15,6 +15,11 @@ class InlayHttpWireTests extends HttpWireKit {
     private Path folder;
 
     @Override
+    protected boolean hasCryptography() {
+        return true;
+    }
+
+    @Override
     protected WireTarget start(WireSetup setup) throws IOException {
         return new InlayTarget(Files.createTempDirectory(folder, "inlay"), setup);
     }

@@ -1,0 +1,26 @@
+package dev.inlay.docs.guides;
+
+import dev.inlay.crypto.CryptoClient;
+import dev.inlay.crypto.EncryptOptions;
+import dev.inlay.crypto.KeyWrapAlgorithm;
+import org.springframework.stereotype.Service;
+
+@Service
+class Cards {
+
+    private static final EncryptOptions KEY = EncryptOptions.of("cards-1", KeyWrapAlgorithm.A256KW);
+
+    private final CryptoClient crypto;
+
+    Cards(CryptoClient crypto) {
+        this.crypto = crypto;
+    }
+
+    byte[] seal(byte[] card) {
+        return crypto.blocking().encrypt("vault", KEY, card);
+    }
+
+    byte[] open(byte[] sealed) {
+        return crypto.blocking().decrypt("vault", sealed);
+    }
+}

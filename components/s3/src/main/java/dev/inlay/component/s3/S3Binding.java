@@ -6,15 +6,16 @@ import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** Stores, reads, lists and deletes the objects of one bucket. */
+/** Stores, reads, lists and deletes the objects of one bucket. Has no ping, because there is no call that every policy allows. */
 final class S3Binding implements OutputBinding {
 
     private final S3Settings settings;
-    private final AtomicReference<@Nullable Bucket> bucket = new AtomicReference<>();
+    private @Nullable Bucket bucket;
+    private boolean isClosed;
 
     private S3Binding(S3Settings settings) {
         this.settings = settings;
@@ -24,10 +25,22 @@ final class S3Binding implements OutputBinding {
         return new S3Binding(new S3Settings(context));
     }
 
-    /** Does not connect, as in Dapr: there is no call that every policy allows. */
-    @Override
-    public Mono<Void> init() {
-        return Bucket.blocking(() -> bucket.getAndSet(new Bucket(settings))).flatMap(Bucket::close);
+    /** Left to the first call: with little CPU, loading the SDK could exceed the init timeout. Blocks. */
+    private synchronized Bucket open() {
+        if (isClosed) {
+            throw new IllegalStateException("the binding is closed");
+        }
+        if (bucket == null) {
+            bucket = new Bucket(settings);
+        }
+        return bucket;
+    }
+
+    private synchronized Mono<Void> closeBucket() {
+        Bucket open = bucket;
+        bucket = null;
+        isClosed = true;
+        return open == null ? Mono.empty() : open.close();
     }
 
     @Override
@@ -37,12 +50,8 @@ final class S3Binding implements OutputBinding {
 
     @Override
     public Mono<BindingResponse> invoke(BindingRequest request) {
-        return Mono.defer(() -> {
-            Bucket open = bucket.get();
-            return open == null
-                    ? Mono.error(new IllegalStateException("the binding is closed"))
-                    : new ObjectOperations(open, settings).invoke(request);
-        });
+        return Bucket.blocking(() -> new ObjectOperations(open(), settings).invoke(request))
+                .flatMap(Function.identity());
     }
 
     @Override
@@ -52,6 +61,6 @@ final class S3Binding implements OutputBinding {
 
     @Override
     public Mono<Void> close() {
-        return Mono.defer(() -> Mono.justOrEmpty(bucket.getAndSet(null))).flatMap(Bucket::close);
+        return Bucket.blocking(this::closeBucket).flatMap(Function.identity());
     }
 }

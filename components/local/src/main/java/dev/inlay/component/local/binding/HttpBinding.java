@@ -26,11 +26,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.ByteBufFlux;
@@ -49,7 +47,8 @@ final class HttpBinding implements OutputBinding {
     private final TimeSource time;
     private final Limiter calls;
     private final DeferredHttpClient pool;
-    private volatile @Nullable HttpClient client;
+    private volatile Mono<HttpClient> client =
+            Mono.error(() -> new IllegalStateException("the binding is not initialised"));
 
     private HttpBinding(ComponentContext context) {
         this.settings = new HttpBindingSettings(context);
@@ -66,11 +65,17 @@ final class HttpBinding implements OutputBinding {
 
     @Override
     public Mono<Void> init() {
-        return Mono.defer(() -> {
-                    client = settings.readTls().apply(pool.get());
-                    // Loads native libraries and reads the files of the resolver, which the first call must not.
-                    return pool.get().warmup();
-                })
+        return Mono.fromSupplier(settings::readTls)
+                .subscribeOn(Schedulers.boundedElastic())
+                .doOnNext(tls -> client = createClient(tls).cache())
+                .then();
+    }
+
+    /** Left to the first call: with little CPU, loading the client and the trust store could exceed the init timeout. */
+    private Mono<HttpClient> createClient(ClientTls tls) {
+        return Mono.fromSupplier(() -> tls.apply(pool.get()))
+                // Loads native libraries and reads the files of the resolver, which an event loop must not.
+                .delayUntil(HttpClient::warmup)
                 .subscribeOn(Schedulers.boundedElastic());
     }
 
@@ -90,7 +95,8 @@ final class HttpBinding implements OutputBinding {
                     ? HttpMethod.POST
                     : HttpMethod.valueOf(operation.toUpperCase(Locale.ROOT));
             HttpTarget target = settings.target.below(request.metadata().getOrDefault("path", ""));
-            return withTimeout(calls.run(request.data().length, follow(request, method, target, 0)))
+            return client.flatMap(ready ->
+                            withTimeout(calls.run(request.data().length, follow(ready, request, method, target, 0))))
                     .map(response -> checked(request, response));
         });
     }
@@ -106,8 +112,9 @@ final class HttpBinding implements OutputBinding {
                         time.scheduler());
     }
 
-    private Mono<BindingResponse> follow(BindingRequest request, HttpMethod method, HttpTarget target, int redirects) {
-        return exchange(request, method, target).flatMap(response -> {
+    private Mono<BindingResponse> follow(
+            HttpClient ready, BindingRequest request, HttpMethod method, HttpTarget target, int redirects) {
+        return exchange(ready, request, method, target).flatMap(response -> {
             String status = response.metadata().getOrDefault("statusCode", "");
             String location = response.metadata().get("Location");
             HttpTarget next = location != null && REDIRECTS.contains(status) ? target.redirect(location) : null;
@@ -118,12 +125,12 @@ final class HttpBinding implements OutputBinding {
                 return Mono.error(BindingException.failed("stopped after 10 redirects", response.metadata()));
             }
             boolean keepsMethod = status.equals("307") || status.equals("308") || method.equals(HttpMethod.HEAD);
-            return follow(request, keepsMethod ? method : HttpMethod.GET, next, redirects + 1);
+            return follow(ready, request, keepsMethod ? method : HttpMethod.GET, next, redirects + 1);
         });
     }
 
-    private Mono<BindingResponse> exchange(BindingRequest request, HttpMethod method, HttpTarget target) {
-        HttpClient ready = Objects.requireNonNull(client, "the binding is not initialised");
+    private Mono<BindingResponse> exchange(
+            HttpClient ready, BindingRequest request, HttpMethod method, HttpTarget target) {
         boolean hasBody = WITH_BODY.contains(method);
         Map<String, String> headers = HttpMetadata.headers(request.metadata(), settings.credentials, hasBody);
         HttpClient.RequestSender sender = ready.headers(outgoing -> headers.forEach(outgoing::set))

@@ -17,6 +17,10 @@
       <artifactId>inlay-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.mongodb</groupId>
+      <artifactId>mongodb-driver-reactivestreams</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-testkit</artifactId>
       <scope>test</scope>

@@ -1,0 +1,103 @@
+package dev.inlay.component.mongodb;
+
+import com.mongodb.client.model.Filters;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.error.StateError;
+import dev.inlay.state.StateQuery;
+import dev.inlay.state.StateQuery.And;
+import dev.inlay.state.StateQuery.Compare;
+import dev.inlay.state.StateQuery.Filter;
+import dev.inlay.state.StateQuery.In;
+import dev.inlay.state.StateQuery.Or;
+import dev.inlay.state.StateStoreException;
+import java.util.List;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonType;
+import org.bson.BsonValue;
+import org.bson.conversions.Bson;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query of Dapr's API for MongoDB. Keys are fields below the value, and operands are values: neither becomes an operator.
+ *
+ * @param offset the documents on earlier pages
+ */
+record MongoQuery(Bson filter, Bson sort, int offset) {
+
+    private static final Bson ALL = Filters.type(StateDocuments.ID, BsonType.STRING);
+    private static final Bson NONE = Filters.in(StateDocuments.ID, List.of());
+
+    /** @throws StateStoreException if the query is malformed */
+    static MongoQuery of(StateQuery query) {
+        BsonDocument sort = new BsonDocument();
+        query.sort().forEach(each -> sort.putIfAbsent(path(each.key()), new BsonInt32(each.descending() ? -1 : 1)));
+        // Otherwise equal values could change their pages.
+        sort.append(StateDocuments.ID, new BsonInt32(1));
+        Filter filter = query.filter();
+        return new MongoQuery(
+                StateFilters.alive(filter == null ? ALL : Filters.and(ALL, condition(filter))),
+                sort,
+                offset(query.token()));
+    }
+
+    private static int offset(@Nullable String token) {
+        if (token == null || token.isEmpty()) {
+            return 0;
+        }
+        if (!token.matches("\\d{1,9}")) {
+            throw malformed("the token is not one of this store (expected: that of the previous page)");
+        }
+        return Integer.parseInt(token);
+    }
+
+    private static Bson condition(Filter filter) {
+        if (filter instanceof Compare compare) {
+            String operator =
+                    switch (compare.operator()) {
+                        case EQ -> "$eq";
+                        case NEQ -> "$ne";
+                        case GT -> "$gt";
+                        case GTE -> "$gte";
+                        case LT -> "$lt";
+                        case LTE -> "$lte";
+                    };
+            return new BsonDocument(path(compare.key()), new BsonDocument(operator, operand(compare.value())));
+        }
+        if (filter instanceof In in) {
+            return Filters.in(
+                    path(in.key()),
+                    in.values().stream().map(MongoQuery::operand).toList());
+        }
+        List<Bson> parts = (filter instanceof And and ? and.filters() : ((Or) filter).filters())
+                .stream().map(MongoQuery::condition).toList();
+        if (parts.isEmpty()) {
+            return filter instanceof And ? ALL : NONE;
+        }
+        return filter instanceof And ? Filters.and(parts) : Filters.or(parts);
+    }
+
+    private static String path(String key) {
+        for (String name : key.split("\\.", -1)) {
+            if (name.isEmpty() || !JsonToBson.isPlainName(name)) {
+                throw malformed("the query has the key '" + key
+                        + "' (expected: names of fields, separated by dots, none of which begins with $)");
+            }
+        }
+        return StateDocuments.VALUE + "." + key;
+    }
+
+    /** Converted as saved values are, so that it equals them. */
+    private static BsonValue operand(@Nullable Object value) {
+        RawValue operand = JsonToBson.convert(JsonCodec.standard().encode(value), StateDocuments.MAX_SIZE);
+        if (operand == null) {
+            throw malformed("the query compares with a value that MongoDB cannot hold (expected: a text, a number, a"
+                    + " boolean, or JSON without names that begin with $)");
+        }
+        return operand.decoded();
+    }
+
+    private static StateStoreException malformed(String message) {
+        return new StateStoreException(StateError.MALFORMED, message, null);
+    }
+}

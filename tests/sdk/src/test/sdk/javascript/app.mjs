@@ -47,6 +47,11 @@ server.pubsub.subscribeToRoute(PUBSUB, "orders", "placed", async (order) => {
 await server.pubsub.subscribe(PUBSUB, refused, note("refused"));
 await server.pubsub.subscribeBulk(PUBSUB, "notes", note("noted"), { maxAwaitDurationMs: 100 });
 await server.pubsub.subscribe(PUBSUB, "readings", note("read"), "", { rawPayload: true });
+await server.binding.receive("tick", async () => {
+  if (!events.includes("ticked")) {
+    events.push("ticked");
+  }
+});
 await server.invoker.listen("events", async () => events, { method: HttpMethod.POST });
 await server.start();
 console.log("listening");

@@ -163,6 +163,37 @@ await check("events: dead letters, at once or after two retries", async () => {
   await assertReceived(...Array(3).fill(`placed: ${key("retried")}`), `refused: ${key("retried")}`);
 });
 
+await check("bindings: output", async () => {
+  const file = { fileName: key("file") };
+  await client.binding.send("files", "create", { n: 1 }, file);
+  const response = await client.binding.send("files", "get", undefined, file);
+  assert.deepEqual(grpc ? JSON.parse(Buffer.from(response.data)) : response, { n: 1 });
+});
+
+// The SDK has these over gRPC only.
+if (grpc) {
+  await check("configuration: get", async () => {
+    const { colour } = (await client.configuration.get("settings", ["colour"])).items;
+    assert.deepEqual([colour.value, colour.version], ["blue", "7"]);
+  });
+
+  await check("configuration: subscribe and unsubscribe", async () => {
+    let subscription;
+    const change = await new Promise((resolve) => {
+      subscription = client.configuration.subscribeWithKeys("settings", ["counter"], async (each) => resolve(each));
+    });
+    assert.match(change.items.counter.value, /^\d+$/);
+    await (await subscription).stop();
+  });
+
+  await check("cryptography: encrypt and decrypt", async () => {
+    const data = Buffer.from("secret ".repeat(14_000));
+    const message = await client.crypto.encrypt(data, { componentName: "vault", keyName: "aes", keyWrapAlgorithm: "AES" });
+    assert.ok(message.includes("dapr.io/enc/v1") && !message.includes("secret"));
+    assert.deepEqual(await client.crypto.decrypt(message, { componentName: "vault" }), data);
+  });
+}
+
 await client.stop();
 console.log("done");
 process.exit(0);

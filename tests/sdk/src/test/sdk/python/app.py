@@ -69,4 +69,10 @@ def read(event):
     events.append(f"read: {event.Data().decode()}")
 
 
+@app.binding("tick")
+def tick(request):
+    if "ticked" not in events:
+        events.append("ticked")
+
+
 app.run(int(os.environ["APP_PORT"]), "127.0.0.1")

@@ -11,6 +11,7 @@ import time
 
 from dapr.clients import DaprClient
 from dapr.clients.exceptions import DaprGrpcError
+from dapr.clients.grpc._crypto import DecryptOptions, EncryptOptions
 from dapr.clients.grpc._request import TransactionalStateOperation, TransactionOperationType
 from dapr.clients.grpc._response import TopicEventResponse
 from dapr.clients.grpc._state import Concurrency, StateItem, StateOptions
@@ -181,6 +182,33 @@ def streams(client):
     ok("events: by streams")
 
 
+def bindings(client):
+    file = {"fileName": key("file")}
+    client.invoke_binding("files", "create", "hello, world", file)
+    assert client.invoke_binding("files", "get", binding_metadata=file).text() == "hello, world"
+    ok("bindings: output")
+
+
+def configuration(client):
+    colour = client.get_configuration("settings", ["colour"]).items["colour"]
+    assert (colour.value, colour.version) == ("blue", "7")
+    ok("configuration: get")
+
+    changes = queue.Queue()
+    subscription = client.subscribe_configuration("settings", ["counter"], lambda _, change: changes.put(change))
+    assert changes.get(timeout=90).items["counter"].value.isdigit()
+    assert client.unsubscribe_configuration("settings", subscription)
+    ok("configuration: subscribe and unsubscribe")
+
+
+def cryptography(client):
+    data = b"secret " * 14_000
+    message = client.encrypt(data, EncryptOptions("vault", "aes", "AES")).read()
+    assert message.startswith(b"dapr.io/enc/v1") and b"secret" not in message
+    assert client.decrypt(message, DecryptOptions("vault", "aes")).read() == data
+    ok("cryptography: encrypt and decrypt")
+
+
 DaprHealth.wait_for_sidecar()
 ok("health")
 with DaprClient() as dapr:
@@ -191,4 +219,7 @@ with DaprClient() as dapr:
     invoke(dapr)
     events(dapr)
     streams(dapr)
+    bindings(dapr)
+    configuration(dapr)
+    cryptography(dapr)
 print("done")

@@ -39,6 +39,14 @@ class EventController {
         return events;
     }
 
+    /** The route of the input binding with this name. */
+    @PostMapping("/tick")
+    synchronized void tick() {
+        if (!events.contains("ticked")) {
+            events.add("ticked");
+        }
+    }
+
     @Topic(pubsubName = PUBSUB, name = "orders", deadLetterTopic = REFUSED)
     @PostMapping("/placed")
     Map<String, String> placed(@RequestBody CloudEvent<Order> event) {

@@ -11,13 +11,19 @@ import io.dapr.client.Subscription;
 import io.dapr.client.SubscriptionListener;
 import io.dapr.client.domain.BulkPublishResponse;
 import io.dapr.client.domain.CloudEvent;
+import io.dapr.client.domain.ConfigurationItem;
+import io.dapr.client.domain.DecryptRequestAlpha1;
+import io.dapr.client.domain.EncryptRequestAlpha1;
 import io.dapr.client.domain.HttpExtension;
 import io.dapr.client.domain.State;
 import io.dapr.client.domain.StateOptions;
+import io.dapr.client.domain.SubscribeConfigurationResponse;
 import io.dapr.client.domain.TransactionalStateOperation;
+import io.dapr.client.domain.UnsubscribeConfigurationResponse;
 import io.dapr.config.Properties;
 import io.dapr.exceptions.DaprException;
 import io.dapr.utils.TypeRef;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,12 +31,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Dapr's Java SDK works with the sidecar and with an application that serves Dapr's API itself. */
@@ -227,5 +237,71 @@ class JavaSdkTests {
             client(kind).publishEvent(PUBSUB, topic, "hello").block(LIMIT);
             await().atMost(LIMIT).untilAsserted(() -> assertThat(events).containsExactly("hello", "hello"));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void invokesAnOutputBinding(Kind kind) {
+        Map<String, String> file = Map.of("fileName", kind + ".txt");
+        byte[] text = "hello, world".getBytes(StandardCharsets.UTF_8);
+
+        client(kind).invokeBinding("files", "create", text, file).block(LIMIT);
+
+        assertThat(client(kind).invokeBinding("files", "get", new byte[0], file).block(LIMIT))
+                .isEqualTo(text);
+    }
+
+    @Test
+    void eachApplicationGetsTheEventsOfAnInputBinding() {
+        for (String app : applications.apps()) {
+            await(app).atMost(LIMIT).until(() -> events(client(Kind.SIDECAR), app)
+                    .contains("ticked"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void getsConfigurationAndItsChangesUntilItUnsubscribes(Kind kind) {
+        DaprClient dapr = client(kind);
+        assertThat(dapr.getConfiguration("settings", "colour").block(LIMIT))
+                .extracting(ConfigurationItem::getValue, ConfigurationItem::getVersion)
+                .containsExactly("blue", "7");
+
+        List<SubscribeConfigurationResponse> responses = new CopyOnWriteArrayList<>();
+        Future<Void> end = dapr.subscribeConfiguration("settings", "counter")
+                .doOnNext(responses::add)
+                .then()
+                .toFuture();
+        await().atMost(LIMIT)
+                .until(() -> responses.stream().anyMatch(each -> each.getItems().containsKey("counter")));
+
+        assertThat(dapr.unsubscribeConfiguration(responses.get(0).getSubscriptionId(), "settings")
+                        .map(UnsubscribeConfigurationResponse::getIsUnsubscribed)
+                        .block(LIMIT))
+                .isTrue();
+        assertThat(end).succeedsWithin(LIMIT);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void encryptsAndDecrypts(Kind kind) throws Exception {
+        byte[] piece = "secret ".repeat(7_000).getBytes(StandardCharsets.UTF_8);
+        try (DaprPreviewClient dapr = builder(kind).buildPreviewClient()) {
+            byte[] message =
+                    join(dapr.encrypt(new EncryptRequestAlpha1("vault", Flux.just(piece, piece), "aes", "AES")));
+            assertThat(message).asString().startsWith("dapr.io/enc/v1").doesNotContain("secret");
+
+            assertThat(join(dapr.decrypt(new DecryptRequestAlpha1("vault", Flux.just(message)))))
+                    .isEqualTo(join(Flux.just(piece, piece)));
+            message[message.length - 1] ^= 1;
+            assertThatThrownBy(() -> join(dapr.decrypt(new DecryptRequestAlpha1("vault", Flux.just(message)))))
+                    .hasStackTraceContaining("failed to decrypt segment");
+        }
+    }
+
+    private static byte[] join(Flux<byte[]> pieces) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        pieces.doOnNext(all::writeBytes).blockLast(LIMIT);
+        return all.toByteArray();
     }
 }

@@ -4,12 +4,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.testkit.daprd.Daprd;
 import dev.inlay.testkit.process.FreePorts;
+import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** Starts an application with a sidecar for each SDK and protocol, and one with the starter. */
 final class SdkApplications {
@@ -31,6 +36,8 @@ final class SdkApplications {
      */
     SdkApplications(TestRuntimes runtimes) throws IOException {
         this.runtimes = runtimes;
+        runtimes.addComponent("tick", "bindings.cron", Map.of("schedule", "@every 1s"));
+        addComponentsOfClients();
         Daprd client = runtimes.start(runtimes.sidecar("client"));
         sidecar = runtime("client", client);
         EmbeddedApplication application = runtimes.embedded(HelloApplication.class, "embedded");
@@ -47,6 +54,25 @@ final class SdkApplications {
         for (String app : apps) {
             await(app).atMost(LIMIT).until(() -> responds(client, app));
         }
+    }
+
+    /** The setting {@code counter} changes all the time, because clients cannot write to a configuration store. */
+    private void addComponentsOfClients() throws IOException {
+        Path keys = runtimes.createFolder("keys");
+        Files.write(keys.resolve("aes"), new byte[32]);
+        runtimes.addComponent("vault", "crypto.dapr.localstorage", Map.of("path", keys));
+        runtimes.addComponent("files", "bindings.localstorage", Map.of("rootPath", runtimes.createFolder("files")));
+        runtimes.addComponent(
+                "settings",
+                "configuration.redis",
+                Map.of("redisHost", runtimes.redis().address()));
+        RedisCommands<String, String> redis = runtimes.redis().commands();
+        redis.set("colour", "blue||7");
+        Disposable changes = Flux.interval(Duration.ofMillis(100))
+                .onBackpressureDrop()
+                .publishOn(Schedulers.boundedElastic())
+                .subscribe(count -> redis.set("counter", String.valueOf(count)));
+        runtimes.closeLater(changes::dispose);
     }
 
     private static boolean responds(Daprd client, String app) {

@@ -22,6 +22,7 @@ final class TestRuntimes implements AutoCloseable {
     private final Path folder;
     private final EmbeddedRedis redis;
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final List<String> components = new ArrayList<>();
 
     TestRuntimes(Path folder) throws IOException {
         this.folder = folder;
@@ -43,6 +44,11 @@ final class TestRuntimes implements AutoCloseable {
     <T extends AutoCloseable> T closeLater(T resource) {
         resources.push(resource);
         return resource;
+    }
+
+    /** Gives the runtimes that are started from now on another component. */
+    void addComponent(String name, String type, Map<String, ?> fields) {
+        components.add(component(name, type, fields));
     }
 
     private static String component(String name, String type, Map<String, ?> fields) {
@@ -83,11 +89,13 @@ final class TestRuntimes implements AutoCloseable {
     }
 
     private List<String> resources() {
-        return List.of(
+        List<String> all = new ArrayList<>(List.of(
                 component("statestore", "state.redis", Map.of("redisHost", redis.address(), "actorStateStore", true)),
                 component("pubsub", "pubsub.redis", Map.of("redisHost", redis.address())),
                 component("secrets", "secretstores.local.file", Map.of("secretsFile", folder.resolve("secrets.json"))),
-                resiliency());
+                resiliency()));
+        all.addAll(components);
+        return all;
     }
 
     private String configuration() {

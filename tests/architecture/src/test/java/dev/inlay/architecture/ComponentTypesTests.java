@@ -27,7 +27,12 @@ class ComponentTypesTests {
                 })
                 .toList();
 
-        assertThat(ServiceLoader.load(ComponentFactory.class)).isNotEmpty().allSatisfy(factory -> {
+        // The stand-ins of the test support are no modules of components.
+        Stream<ComponentFactory> factories = ServiceLoader.load(ComponentFactory.class).stream()
+                .filter(provider -> provider.type().getName().startsWith("dev.inlay.component."))
+                .map(ServiceLoader.Provider::get);
+
+        assertThat(factories).isNotEmpty().allSatisfy(factory -> {
             // The package is dev.inlay.component.MODULE.
             String module = factory.getClass().getPackageName().split("\\.", -1)[3];
             assertThat(entries)

@@ -21,7 +21,7 @@ public final class MaskedManifest {
 
     private static final Pattern SECRET_NAME = Pattern.compile(
             "pass|pwd|secret|token|key|credential|private|connectionstring|dsn|auth|cert|signature|sas|header|cookie|webhook"
-                    + "|license|salt|seed|jwks");
+                    + "|license|salt|seed|jwks|^params$|^items$");
 
     /** Fields with names of secrets or stores, not with secrets; and one that would otherwise be left out for its name. */
     private static final Set<String> HARMLESS_NAMES =

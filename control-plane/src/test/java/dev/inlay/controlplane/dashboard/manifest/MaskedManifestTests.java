@@ -42,6 +42,7 @@ class MaskedManifestTests {
                 "{name: accountKey, value: [hunter2]}",
                 "{name: connectionString, value: hunter2}",
                 "{name: jwks, value: hunter2}",
+                "{name: url, value: 'tcp://hunter2@broker:1883'}",
                 "{name: host, value: 'amqp://user:hunter2@broker'}",
                 "{name: host, value: 'user:hun/ter2@tcp(db)/orders'}",
                 "{name: host, value: 'Server=db;Password = hunter2'}",

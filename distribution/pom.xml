@@ -76,7 +76,7 @@
                   <tarfileset dir=".." includes="LICENSE" prefix="${archive.name}"/>
                   <tarfileset dir="../cli/src/main/launcher" prefix="${archive.name}"/>
                   <tarfileset dir="../cli/target" includes="inlay-cli.jar" prefix="${archive.name}"/>
-                  <tarfileset dir="../sidecar/target" includes="inlay-sidecar.jar,inlay-sidecar.classlist,modules/*.jar"
+                  <tarfileset dir="../sidecar/target" includes="inlay-sidecar.jar,inlay-sidecar.classlist,modules/*"
                               prefix="${archive.name}"/>
                   <tarfileset dir="../control-plane/target" includes="inlay-control-plane.jar,inlay-control-plane.classlist"
                               prefix="${archive.name}"/>

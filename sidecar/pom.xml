@@ -248,7 +248,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>remove-old-modules</id>
+            <id>empty-modules-but-for-licenses</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
@@ -256,6 +256,9 @@
             <configuration>
               <target>
                 <delete dir="${project.build.directory}/modules"/>
+                <copy todir="${project.build.directory}/modules">
+                  <fileset dir="src/main/modules"/>
+                </copy>
               </target>
             </configuration>
           </execution>

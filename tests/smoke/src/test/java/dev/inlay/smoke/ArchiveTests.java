@@ -79,6 +79,21 @@ class ArchiveTests {
     }
 
     @Test
+    void checksADaprProjectWithAComponentOfTheModules(@TempDir Path project) throws IOException {
+        Files.writeString(Files.createDirectory(project.resolve("components")).resolve("store.YAML"), """
+                apiVersion: dapr.io/v1alpha1
+                kind: Component
+                metadata: {name: orders}
+                spec:
+                  type: state.mongodb
+                  version: v1
+                  metadata: [{name: host, value: "127.0.0.1:1"}]
+                """);
+
+        assertThat(outputOf("doctor", project.toString())).contains("1 manifest, accepted");
+    }
+
+    @Test
     void preparesItselfOnlyOnce() {
         assertThat(outputOf("--version")).contains("CLI version");
 

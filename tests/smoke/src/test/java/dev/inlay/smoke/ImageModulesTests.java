@@ -21,8 +21,10 @@ class ImageModulesTests {
     void imagesHaveTheModulesOfTheSidecar() throws IOException {
         Path jar = BuildArtifacts.sidecarJar();
         try (Stream<Path> modules = Files.list(jar.resolveSibling("modules"))) {
-            assertThatImagesHaveModulesOf(
-                    Stream.concat(Stream.of(jar), modules).map(Path::toString).toArray(String[]::new));
+            assertThatImagesHaveModulesOf(Stream.concat(Stream.of(jar), modules)
+                    .map(Path::toString)
+                    .filter(file -> file.endsWith(".jar"))
+                    .toArray(String[]::new));
         }
     }
 

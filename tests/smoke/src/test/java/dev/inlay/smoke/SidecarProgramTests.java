@@ -80,6 +80,18 @@ class SidecarProgramTests {
     }
 
     @Test
+    void opensNoModuleThatNoManifestNames() throws IOException {
+        Path loaded = home.resolve("loaded.txt");
+        try (Program program = sidecar()
+                .with("DAPRD_JAVA_OPTIONS", "-Xlog:class+load:file=" + loaded)
+                .start(home)) {
+            program.awaitLine("dapr initialized. Status: Running.");
+
+            assertThat(Files.readString(loaded)).contains(".ModuleSource ").doesNotContain(".ModuleFolder ");
+        }
+    }
+
+    @Test
     void rejectsUnknownFlags() {
         try (Program program = daprd("--nonsense").start(home)) {
             assertThat(program.awaitExit()).isEqualTo(2);

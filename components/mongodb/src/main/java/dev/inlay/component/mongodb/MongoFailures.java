@@ -8,6 +8,7 @@ import com.mongodb.MongoExecutionTimeoutException;
 import com.mongodb.MongoIncompatibleDriverException;
 import com.mongodb.MongoNodeIsRecoveringException;
 import com.mongodb.MongoNotPrimaryException;
+import com.mongodb.MongoOperationTimeoutException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoTimeoutException;
@@ -41,7 +42,9 @@ record MongoFailures(MongoMetadata metadata) {
             return error;
         }
         String message = describe(failure);
-        if (failure.hasErrorLabel(MongoException.UNKNOWN_TRANSACTION_COMMIT_RESULT_LABEL)) {
+        // The option timeoutMS also ends operations that the server has received.
+        if (failure instanceof MongoOperationTimeoutException
+                || failure.hasErrorLabel(MongoException.UNKNOWN_TRANSACTION_COMMIT_RESULT_LABEL)) {
             return new StateStoreUnavailableException(code, message, failure);
         }
         // If a retry finds no server, the driver reports the failure of the first attempt instead.

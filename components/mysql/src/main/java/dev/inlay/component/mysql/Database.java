@@ -90,21 +90,37 @@ final class Database {
     }
 
     private <T> Mono<T> submit(long bytes, boolean isRead, Function<AtomicBoolean, Session.Work<T>> work) {
+        return Mono.defer(() -> onThread(limiter.permit(bytes), isRead, work))
+                .timeout(timeout, Mono.error(this::timedOut), time.scheduler())
+                // What the caller does next must not occupy one of the few threads.
+                .publishOn(DetachedScheduler.INSTANCE);
+    }
+
+    /** Work keeps its permit after its caller has left. Otherwise later work would wait in the threads' queue, which has no limit. */
+    private <T> Mono<T> onThread(Limiter.Permit permit, boolean isRead, Function<AtomicBoolean, Session.Work<T>> work) {
+        // Whoever sets it releases the permit.
+        AtomicBoolean isTaken = new AtomicBoolean();
         Mono<T> call = Mono.create(sink -> {
             AtomicBoolean isAbandoned = new AtomicBoolean();
             sink.onCancel(() -> isAbandoned.set(true));
             threads.schedule(() -> {
+                if (isTaken.getAndSet(true)) {
+                    return;
+                }
                 try {
                     sink.success(repeat(work.apply(isAbandoned), isRead, isAbandoned));
                 } catch (RuntimeException | Error e) {
                     sink.error(e);
+                } finally {
+                    permit.release();
                 }
             });
         });
-        return limiter.run(bytes, call)
-                .timeout(timeout, Mono.error(this::timedOut), time.scheduler())
-                // What the caller does next must not occupy one of the few threads.
-                .publishOn(DetachedScheduler.INSTANCE);
+        return permit.acquire().then(call).doFinally(signal -> {
+            if (!isTaken.getAndSet(true)) {
+                permit.release();
+            }
+        });
     }
 
     private MySqlException timedOut() {

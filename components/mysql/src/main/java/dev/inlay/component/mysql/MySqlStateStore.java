@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,7 +212,10 @@ final class MySqlStateStore implements StateStore {
     }
 
     private static <T> Mono<T> reported(ErrorCode code, Mono<T> call) {
-        return call.onErrorMap(MySqlException.class, failure -> {
+        Mono<T> queued = call.onErrorMap(
+                RejectedExecutionException.class,
+                refusal -> StateStoreUnavailableException.withoutEffect(code, ErrorMessages.of(refusal), refusal));
+        return queued.onErrorMap(MySqlException.class, failure -> {
             String message = String.valueOf(failure.getMessage());
             if (failure.isWithoutEffect()) {
                 return StateStoreUnavailableException.withoutEffect(code, message, failure);

@@ -3,14 +3,12 @@ package dev.inlay.component.smtp;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.identity.Pem;
+import dev.inlay.identity.internal.PemManagers;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +18,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,22 +94,12 @@ final class SmtpServer {
     }
 
     private static SSLSocketFactory trusting(String pem) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        try {
-            for (X509Certificate certificate : Pem.certificates(pem)) {
-                store.setCertificateEntry("ca-" + store.size(), certificate);
-            }
-        } catch (IllegalArgumentException e) {
-            throw new InvalidComponentException("caCert is not valid: " + e.getMessage());
-        }
-        if (store.size() == 0) {
-            throw new InvalidComponentException("caCert has no certificate (expected: PEM text)");
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        try {
+            context.init(null, PemManagers.trust(pem).getTrustManagers(), null);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidComponentException("caCert is not valid: " + e.getMessage() + " (expected: PEM text)");
+        }
         return context.getSocketFactory();
     }
 

@@ -10,6 +10,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import dev.inlay.binding.BindingEvent;
+import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
@@ -128,6 +129,25 @@ class RabbitBindingTests {
         eventually(() -> assertThat(events)
                 .extracting(BindingEvent::metadata)
                 .containsExactly(Map.of("my+number", "1"), Map.of("my+number", "2"), Map.of("my+number", "3")));
+    }
+
+    @Test
+    void metadata_that_amqp_cannot_carry_are_refused_and_cause_no_duplicates_of_other_messages() throws IOException {
+        OutputBinding binding = (OutputBinding) open(Map.of("durable", "true"));
+        List<Map<String, String>> invalid = List.of(
+                Map.of("CC", "ann"),
+                Map.of("BCC", "bob"),
+                Map.of("ü".repeat(128), "a name that is too long"),
+                Map.of("correlationID", "x".repeat(256)));
+
+        for (Map<String, String> metadata : invalid) {
+            Mono<?> valid = binding.invoke(new BindingRequest("create", new byte[1], Map.of()));
+            Mono<?> refused = binding.invoke(new BindingRequest("create", new byte[2], metadata));
+
+            assertThat(Calls.failureOf(Mono.whenDelayError(valid, refused))).isInstanceOf(BindingException.class);
+        }
+
+        assertThat(channel.messageCount(queue)).isEqualTo(invalid.size());
     }
 
     @Nested

@@ -14,6 +14,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ final class MessageProperties {
     private static final int PERSISTENT = 2;
     private static final int TRANSIENT = 1;
     private static final int MAX_PRIORITY = 255;
+
+    /** The bytes of a header's name, and of a property. */
+    private static final int MAX_SHORT_TEXT = 255;
+
+    private static final Set<String> TEXT_PROPERTIES = Set.of("contenttype", "messageid", "correlationid", "type");
 
     /** RabbitMQ closes the channel at a longer one. */
     private static final Duration MAX_TTL = Duration.ofDays(3650);
@@ -85,6 +91,7 @@ final class MessageProperties {
      * @throws IllegalArgumentException if a value is invalid
      */
     static BasicProperties ofBinding(Map<String, String> metadata, String contentType) {
+        metadata.forEach(MessageProperties::checkHeader);
         BasicProperties.Builder properties = new BasicProperties.Builder()
                 .contentType(contentType)
                 .deliveryMode(PERSISTENT)
@@ -94,6 +101,24 @@ final class MessageProperties {
                     + "' (expected: a whole number, and for a time to live a positive one or a duration)");
         });
         return properties.expiration(expiration(ttl)).build();
+    }
+
+    /** Such a message would end the channel, whose other unconfirmed messages would then be sent again. */
+    private static void checkHeader(String name, String value) {
+        if (name.equals("CC") || name.equals("BCC")) {
+            throw new IllegalArgumentException(
+                    "the metadata '" + name + "' is a header that RabbitMQ keeps for routing (expected: another name)");
+        } else if (!isShort(name)) {
+            throw new IllegalArgumentException(
+                    "a name in the metadata is too long (expected: at most " + MAX_SHORT_TEXT + " bytes)");
+        } else if (TEXT_PROPERTIES.contains(name.toLowerCase(Locale.ROOT)) && !isShort(value)) {
+            throw new IllegalArgumentException(
+                    "the metadata '" + name + "' is too long (expected: at most " + MAX_SHORT_TEXT + " bytes)");
+        }
+    }
+
+    private static boolean isShort(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length <= MAX_SHORT_TEXT;
     }
 
     /** Sets the properties that the metadata name, and returns the time to live. */

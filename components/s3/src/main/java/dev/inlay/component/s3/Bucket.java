@@ -99,8 +99,18 @@ final class Bucket {
             builder.endpointOverride(settings.endpoint);
             signing.endpointOverride(settings.endpoint);
         }
-        client = builder.build();
-        presigner = signing.build();
+        try {
+            client = builder.build();
+            presigner = signing.build();
+        } catch (RuntimeException e) {
+            // As for an invalid region or ~/.aws/config. Each call tries again, and would leave its selectors open.
+            http.close();
+            eventLoop
+                    .eventLoopGroup()
+                    .shutdownGracefully(0, 0, TimeUnit.SECONDS)
+                    .awaitUninterruptibly();
+            throw e;
+        }
     }
 
     private static AwsCredentialsProvider credentials(S3Settings settings) {

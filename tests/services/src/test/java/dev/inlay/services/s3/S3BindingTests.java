@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.management.UnixOperatingSystemMXBean;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.InvalidComponentException;
@@ -17,6 +18,7 @@ import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
@@ -270,6 +272,27 @@ class S3BindingTests extends OutputBindingKit {
         result(open(secure.with("insecureSSL", "true")).invoke(write(new byte[1])));
 
         assertThat(written()).hasSize(1);
+    }
+
+    @Test
+    void a_client_that_cannot_be_created_leaves_no_files_open(@TempDir Path folder) throws IOException {
+        var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        Path broken = Files.writeString(folder.resolve("config"), "[default");
+        int calls = 30;
+        System.setProperty("aws.configFile", broken.toString());
+        try {
+            assertThat(failureOf(binding().invoke(write(new byte[1])))).hasStackTraceContaining("rofile");
+            long before = system.getOpenFileDescriptorCount();
+
+            for (int i = 0; i < calls; i++) {
+                assertThat(failureOf(binding().invoke(write(new byte[1])))).hasStackTraceContaining("rofile");
+            }
+
+            assertThat(system.getOpenFileDescriptorCount()).isLessThan(before + calls);
+        } finally {
+            System.clearProperty("aws.configFile");
+        }
+        result(binding().invoke(write(new byte[1])));
     }
 
     @ParameterizedTest

@@ -137,6 +137,7 @@ class RabbitBindingTests {
         List<Map<String, String>> invalid = List.of(
                 Map.of("CC", "ann"),
                 Map.of("BCC", "bob"),
+                Map.of("note", "x".repeat(128 * 1024)),
                 Map.of("ü".repeat(128), "a name that is too long"),
                 Map.of("correlationID", "x".repeat(256)));
 

@@ -44,6 +44,12 @@ final class MessageProperties {
     /** The bytes of a header's name, and of a property. */
     private static final int MAX_SHORT_TEXT = 255;
 
+    /** Headers and properties share one frame, which has 128 KiB by default. */
+    private static final int MAX_HEADERS = 120 * 1024;
+
+    /** The two lengths and the type. */
+    private static final int HEADER_OVERHEAD = 6;
+
     private static final Set<String> TEXT_PROPERTIES = Set.of("contenttype", "messageid", "correlationid", "type");
 
     /** RabbitMQ closes the channel at a longer one. */
@@ -92,6 +98,7 @@ final class MessageProperties {
      */
     static BasicProperties ofBinding(Map<String, String> metadata, String contentType) {
         metadata.forEach(MessageProperties::checkHeader);
+        checkSize(metadata);
         BasicProperties.Builder properties = new BasicProperties.Builder()
                 .contentType(contentType)
                 .deliveryMode(PERSISTENT)
@@ -117,8 +124,22 @@ final class MessageProperties {
         }
     }
 
+    private static void checkSize(Map<String, String> metadata) {
+        long size = metadata.entrySet().stream()
+                .mapToLong(header -> HEADER_OVERHEAD + bytes(header.getKey()) + bytes(header.getValue()))
+                .sum();
+        if (size > MAX_HEADERS) {
+            throw new IllegalArgumentException(
+                    "the metadata have " + size + " bytes (expected: at most " + MAX_HEADERS + ")");
+        }
+    }
+
     private static boolean isShort(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length <= MAX_SHORT_TEXT;
+        return bytes(text) <= MAX_SHORT_TEXT;
+    }
+
+    private static long bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Sets the properties that the metadata name, and returns the time to live. */

@@ -167,7 +167,12 @@ public final class ActorStateAccess {
                     ? Mono.error(InlayException.of(ActorError.NO_STATE_STORE))
                     : stores.call(handle.context().name(), operation, UnaryOperator.identity(), ready -> {
                         if (!ready.component().capabilities().contains(ACTOR)) {
-                            throw InlayException.of(ActorError.NO_STATE_STORE);
+                            throw new InlayException(
+                                    ActorError.NO_STATE_STORE,
+                                    "the state store is not configured to use the actor runtime: "
+                                            + ready.context().displayName()
+                                            + " has actorStateStore, but its server or type lacks transactions or ETags"
+                                            + " (cure: another store; for MongoDB, a replica set)");
                         }
                         return body.apply(ready);
                     });

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.Checksum;
 import org.bson.BsonArray;
 import org.bson.BsonBinaryReader;
@@ -134,7 +135,7 @@ final class RawValue {
     }
 
     BsonValue decoded() {
-        return named(NAME).get(NAME);
+        return Objects.requireNonNull(named(NAME).get(NAME));
     }
 
     /** A reader that is about to read this value. */

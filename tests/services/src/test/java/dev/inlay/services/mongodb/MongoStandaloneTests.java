@@ -5,7 +5,13 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.ResourceSource;
+import dev.inlay.state.ActorStateAccess;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
@@ -78,6 +84,33 @@ class MongoStandaloneTests {
         assertThat(failureOf(store.transact(List.of(new StoreDelete("k"))))).hasMessageContaining("--replSet");
         assertThat(store.capabilities()).contains("ETAG", "TTL").doesNotContain("TRANSACTIONAL", "ACTOR");
         assertThat(result(store.get(new StoreGet("k"))).value().bytes()).containsExactly(7);
+    }
+
+    @Test
+    void theErrorOfActorsAsksForAReplicaSet() {
+        Map<String, String> fields = Map.of(
+                "host",
+                server.host(),
+                "username",
+                "shop",
+                "password",
+                PASSWORD,
+                "params",
+                "authSource=admin",
+                "actorStateStore",
+                "true");
+        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
+                .component(ComponentManifest.of("actors", "state.mongodb", "v1", fields, ResourceSource.of("the test")))
+                .build();
+        try {
+            await(runtime.start());
+
+            assertThat(failureOf(runtime.client(ActorStateAccess.class).get(List.of(new StoreGet("k")))))
+                    .hasMessageContaining("has actorStateStore")
+                    .hasMessageContaining("a replica set");
+        } finally {
+            await(runtime.stop());
+        }
     }
 
     @Test

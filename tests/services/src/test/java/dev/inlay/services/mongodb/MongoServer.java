@@ -23,7 +23,7 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 
 /** A real mongod. Methods block. */
-final class MongoServer implements AutoCloseable {
+public final class MongoServer implements AutoCloseable {
 
     private final int port = FreePorts.find();
     private final Path folder;
@@ -40,7 +40,7 @@ final class MongoServer implements AutoCloseable {
     }
 
     /** A replica set of one member. */
-    static MongoServer replicaSet(Path folder) throws IOException {
+    public static MongoServer replicaSet(Path folder) throws IOException {
         MongoServer server = new MongoServer(folder, "--replSet=rs0");
         server.command("admin", "{replSetInitiate: {_id: 'rs0', members: [{_id: 0, host: '" + server.host() + "'}]}}");
         server.awaitPrimary();
@@ -120,7 +120,7 @@ final class MongoServer implements AutoCloseable {
         return port;
     }
 
-    String host() {
+    public String host() {
         return "127.0.0.1:" + port;
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A Mosquitto for the tests of a class, with one user. It keeps its sessions over a restart. */
-final class Mosquitto implements Restart, BeforeAllCallback, AfterAllCallback {
+public final class Mosquitto implements Restart, BeforeAllCallback, AfterAllCallback {
 
     private static final String PASSWORD = "p@ss+w/rd";
     private static final String ENCODED_PASSWORD = "p%40ss+w%2Frd";
@@ -38,7 +38,7 @@ final class Mosquitto implements Restart, BeforeAllCallback, AfterAllCallback {
     private @Nullable ChildProcess process;
 
     /** @param settings lines of mosquitto.conf */
-    Mosquitto(String... settings) {
+    public Mosquitto(String... settings) {
         this.settings = String.join("\n", settings);
     }
 
@@ -120,7 +120,7 @@ final class Mosquitto implements Restart, BeforeAllCallback, AfterAllCallback {
         Files.delete(folder);
     }
 
-    String url() {
+    public String url() {
         return url("tcp", "127.0.0.1", port);
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A server of MariaDB, or of MySQL if {@code -Dtest.mysqld} has the path of that program. Its defaults are unfavourable: Latin-1, no strict
  * mode, no backslash escapes, and a time zone other than UTC.
  */
-final class MySqlServer implements AutoCloseable {
+public final class MySqlServer implements AutoCloseable {
 
     static final String PASSWORD = "s3/cr@t:pw";
 
@@ -71,7 +71,7 @@ final class MySqlServer implements AutoCloseable {
     }
 
     /** A server with TLS that runs until the tests end. */
-    static synchronized MySqlServer shared() {
+    public static synchronized MySqlServer shared() {
         if (shared == null) {
             try {
                 Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
@@ -119,7 +119,7 @@ final class MySqlServer implements AutoCloseable {
         process = start();
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
@@ -127,7 +127,7 @@ final class MySqlServer implements AutoCloseable {
         return folder.resolve("authority.pem");
     }
 
-    static String dsn(int port) {
+    public static String dsn(int port) {
         return "shop:" + PASSWORD + "@tcp(127.0.0.1:" + port + ")/";
     }
 
@@ -144,7 +144,7 @@ final class MySqlServer implements AutoCloseable {
     }
 
     /** Returns the rows of the first statement, with tabs between the columns. */
-    List<String> execute(String sql) {
+    public List<String> execute(String sql) {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             List<String> lines = new ArrayList<>();

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,13 +49,8 @@ class S3BindingTests extends OutputBindingKit {
     private final List<OutputBinding> others = new ArrayList<>();
 
     @BeforeAll
-    static void startServer(@TempDir Path folder) throws IOException {
-        server = new SeaweedServer(folder);
-    }
-
-    @AfterAll
-    static void stopServer() throws IOException {
-        server.close();
+    static void startServer() throws IOException {
+        server = SeaweedServer.shared();
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,19 +14,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** SeaweedFS with the bucket {@code kit}. Its S3 gateway is a process of its own, which restarts much faster than the storage. */
-final class SeaweedServer implements Restart, AutoCloseable {
+public final class SeaweedServer implements Restart {
 
-    static final String ACCESS_KEY = "tester";
-    static final String SECRET_KEY = "secret-of-the-tester";
+    public static final String ACCESS_KEY = "tester";
+    public static final String SECRET_KEY = "secret-of-the-tester";
+
+    private static @Nullable SeaweedServer shared;
 
     private final Path folder;
     private final List<Integer> ports = FreePorts.find(9);
     private final ChildProcess storage;
     private ChildProcess gateway;
 
-    SeaweedServer(Path folder) throws IOException {
+    private SeaweedServer(Path folder) throws IOException {
         this.folder = folder;
         TestCertificate certificate = TestCertificate.create();
         Files.writeString(folder.resolve("cert.pem"), certificate.certificate());
@@ -58,6 +62,16 @@ final class SeaweedServer implements Restart, AutoCloseable {
         // Version 4.18 takes no writes for 15 seconds after its first volume, which must not count for the timeout of a
         // test.
         storage.awaitReady(() -> status("PUT", "http://127.0.0.1:" + ports.get(4) + "/buckets/kit/ready") == 201);
+    }
+
+    /** It runs until the tests end, because a start takes many seconds. Tests need keys of their own. */
+    public static synchronized SeaweedServer shared() throws IOException {
+        if (shared == null) {
+            Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
+            shared = new SeaweedServer(Files.createTempDirectory(target, "seaweed"));
+            Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
+        }
+        return shared;
     }
 
     private ChildProcess startGateway() {
@@ -100,7 +114,7 @@ final class SeaweedServer implements Restart, AutoCloseable {
         }
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + ports.get(6);
     }
 
@@ -120,14 +134,17 @@ final class SeaweedServer implements Restart, AutoCloseable {
         gateway = startGateway();
     }
 
-    @Override
-    public void close() throws IOException {
+    private void close() {
         kill(gateway);
         kill(storage);
         // No option moves these sockets.
         for (String name :
                 List.of("master-grpc-" + ports.get(1), "volume-grpc-" + ports.get(3), "filer-grpc-" + ports.get(5))) {
-            Files.deleteIfExists(Path.of("/tmp/seaweedfs-" + name + ".sock"));
+            try {
+                Files.deleteIfExists(Path.of("/tmp/seaweedfs-" + name + ".sock"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

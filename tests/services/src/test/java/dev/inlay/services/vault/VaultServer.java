@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A real Vault with file storage, on one port without TLS and one with it. Methods block. */
-final class VaultServer implements AutoCloseable {
+public final class VaultServer implements AutoCloseable {
 
     /** The only name in its certificate. */
     static final String NAME = "vault.test";
@@ -47,7 +47,7 @@ final class VaultServer implements AutoCloseable {
     private String rootToken = "none";
     private ChildProcess process;
 
-    VaultServer(Path folder) throws IOException {
+    public VaultServer(Path folder) throws IOException {
         this.folder = folder;
         Svid svid = authority.issue(
                 new SpiffeId("vault", "default", "vault"), KeyAlgorithm.ECDSA, Duration.ofDays(1), NAME);
@@ -114,7 +114,7 @@ final class VaultServer implements AutoCloseable {
     }
 
     /** @param path encoded, below the engine {@code secret} */
-    void write(String path, Object entries) {
+    public void write(String path, Object entries) {
         post("secret/data/" + path, Map.of("data", entries));
     }
 
@@ -151,7 +151,7 @@ final class VaultServer implements AutoCloseable {
         }
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port;
     }
 
@@ -163,7 +163,7 @@ final class VaultServer implements AutoCloseable {
         return authority.anchorsPem();
     }
 
-    String rootToken() {
+    public String rootToken() {
         return rootToken;
     }
 

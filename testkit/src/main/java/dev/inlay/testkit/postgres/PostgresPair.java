@@ -85,6 +85,12 @@ public final class PostgresPair implements Failover, Closeable {
         return start(data, port);
     }
 
+    /** Shuts the primary down and starts it again. */
+    public void restartPrimary() throws IOException {
+        primary.process().close();
+        primary = start(primary.data(), primary.port());
+    }
+
     /** The address that moves. */
     public TcpProxy address() {
         return address;

@@ -13,6 +13,7 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
+import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.kafka.KafkaServer;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Mono;
 
-/** The Kafka binding passes the compatibility kits. Restarts are tested with the broker, whose clients it uses. */
+/** The Kafka binding passes the compatibility kits. */
 @ExtendWith(SharedKafka.class)
 class KafkaBindingTests {
 
@@ -50,6 +51,20 @@ class KafkaBindingTests {
                 .with("authType", "none")
                 .with("consumerGroup", topic)
                 .with("initialOffset", "oldest");
+    }
+
+    private Restart crash() {
+        return new Restart() {
+            @Override
+            public void stop() {
+                server.kill();
+            }
+
+            @Override
+            public void start() {
+                server.restart();
+            }
+        };
     }
 
     private TestManifest withPassword(String password) {
@@ -118,6 +133,11 @@ class KafkaBindingTests {
         protected InputBinding createBindingWithSecret(String wrongSecret) {
             return withPassword(wrongSecret).create(InputBinding.class);
         }
+
+        @Override
+        protected Restart restart() {
+            return crash();
+        }
     }
 
     @Nested
@@ -152,6 +172,11 @@ class KafkaBindingTests {
         @Override
         protected OutputBinding createBindingWithSecret(String wrongSecret) {
             return withPassword(wrongSecret).create(OutputBinding.class);
+        }
+
+        @Override
+        protected Restart restart() {
+            return crash();
         }
     }
 }

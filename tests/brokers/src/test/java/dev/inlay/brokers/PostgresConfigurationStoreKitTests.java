@@ -13,6 +13,7 @@ import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.configuration.ConfigurationStoreKit;
 import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.testkit.postgres.PostgresPair;
+import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,14 @@ class PostgresConfigurationStoreKitTests extends ConfigurationStoreKit {
                     servers.address().silencePresent();
                     write.call();
                     servers.address().cut();
+                },
+                write -> {
+                    // The store finds the server again only after the write.
+                    servers.address().redirect(FreePorts.find());
+                    servers.restartPrimary();
+                    write.call();
+                    servers.address().redirect(servers.primaryPort());
+                    servers.awaitReplication();
                 },
                 write -> {
                     servers.demote();

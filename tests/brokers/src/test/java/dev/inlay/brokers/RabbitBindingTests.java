@@ -19,8 +19,6 @@ import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.process.FreePorts;
-import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,44 +39,46 @@ class RabbitBindingTests {
     private final String queue = UUID.randomUUID().toString();
     private final List<InputBinding> bindings = new ArrayList<>();
     private final RabbitServer server;
-    private final int port = FreePorts.find();
-    private final Connection connection;
-    private final Channel channel;
-    private TcpProxy proxy;
+    private Connection connection;
+    private Channel channel;
 
-    /** What a client sees of a restart, which takes many seconds: no connections for a while, and a transient queue is gone. */
-    private final Restart outage = new Restart() {
+    /** The queue is transient, so it is gone afterwards. */
+    private final Restart crash = new Restart() {
         @Override
-        public void stop() throws IOException {
-            proxy.close();
-            channel.queueDelete(queue);
+        public void stop() {
+            connection.abort();
+            server.kill();
         }
 
         @Override
-        public void start() throws IOException {
-            FreePorts.awaitFree(port);
-            proxy = TcpProxy.between(port, server.port());
+        public void start() throws IOException, TimeoutException {
+            server.restart();
+            connection = server.connect();
+            channel = confirmingChannel(connection);
         }
     };
 
     RabbitBindingTests(RabbitServer server) throws IOException, TimeoutException {
         this.server = server;
-        this.proxy = TcpProxy.between(port, server.port());
         this.connection = server.connect();
-        this.channel = connection.createChannel();
+        this.channel = confirmingChannel(connection);
+    }
+
+    private static Channel confirmingChannel(Connection connection) throws IOException {
+        Channel channel = connection.createChannel();
         channel.confirmSelect();
+        return channel;
     }
 
     @AfterEach
     void close() throws IOException {
         bindings.forEach(binding -> await(binding.close()));
         connection.close();
-        proxy.close();
     }
 
     private TestManifest manifest(String password) {
         return TestManifest.of("bindings.rabbitmq")
-                .with("host", "amqp://guest:" + password + "@127.0.0.1:" + port)
+                .with("host", "amqp://guest:" + password + "@127.0.0.1:" + server.port())
                 .with("queueName", queue)
                 .with("reconnectWaitInSeconds", "100ms");
     }
@@ -172,7 +172,7 @@ class RabbitBindingTests {
 
         @Override
         protected Restart restart() {
-            return outage;
+            return crash;
         }
     }
 
@@ -214,7 +214,7 @@ class RabbitBindingTests {
 
         @Override
         protected Restart restart() {
-            return outage;
+            return crash;
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -14,11 +15,13 @@ import dev.inlay.component.LogLines;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.component.reload.FolderSource;
 import dev.inlay.component.reload.ReloadListener;
 import dev.inlay.component.reload.ResourceChange;
 import dev.inlay.error.InlayException;
 import dev.inlay.invoke.HttpEndpoints;
 import dev.inlay.metadata.RuntimeMetadata;
+import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +30,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 
@@ -99,6 +105,49 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
         awaitComponents(running, "a (parts.test/v1)");
         Files.delete(folder.resolve("a.yaml"));
         awaitComponents(running);
+    }
+
+    @Test
+    void aNonBlockingThreadStopsTheWatchingOfFolders() throws IOException {
+        Set<Thread> others = watchers();
+        // Without regular comparisons, only the watcher can report the file.
+        InlayRuntime running = start(describe().hotReload(this, Duration.ofDays(1)));
+        for (String name : List.of("a", "b")) {
+            write("a.yaml", COMPONENT.formatted(name));
+            awaitComponents(running, name + " (parts.test/v1)");
+        }
+        assertThat(watchers()).anyMatch(thread -> !others.contains(thread));
+
+        running.stop().subscribeOn(Schedulers.parallel()).block(LIMIT);
+
+        await().atMost(LIMIT).until(() -> others.containsAll(watchers()));
+    }
+
+    /** The start of a cluster member ends on a thread of the cluster's store. */
+    @Test
+    void aNonBlockingThreadStartsTheWatchingOfFolders() {
+        // Loads the services of Reactor and Micrometer, which blocks.
+        start();
+        CompletableFuture<Boolean> change = new FolderSource(
+                        new AppIdentity("app", ""), List.of(folder), List.of(), TimeSource.system())
+                .changes()
+                .hasElements()
+                .subscribeOn(Schedulers.parallel())
+                .toFuture();
+
+        // Slower than the quiet period, which each change begins anew.
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(300)).until(() -> {
+            write("a.yaml", COMPONENT.formatted("a"));
+            return change.isDone();
+        });
+
+        assertThat(change).isCompletedWithValue(true);
+    }
+
+    private static Set<Thread> watchers() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("inlay-resources"))
+                .collect(Collectors.toSet());
     }
 
     @Test

@@ -76,10 +76,20 @@ public final class FolderSource implements ManifestSource {
                         sink -> {
                             FolderWatcher opened = FolderWatcher.open(resourcesPaths, () -> sink.next(true));
                             watcher = opened;
-                            sink.onDispose(opened::close);
+                            sink.onDispose(() -> runBlocking(opened::close));
+                            runBlocking(opened::updateFolders);
                         },
                         FluxSink.OverflowStrategy.LATEST)
                 .switchMap(change -> Mono.delay(QUIET_PERIOD, time.scheduler()).thenReturn(read()));
+    }
+
+    /** Registering and closing wait for a thread of the JDK, and any thread may start or stop a runtime. */
+    private static void runBlocking(Runnable step) {
+        if (Schedulers.isInNonBlockingThread()) {
+            Schedulers.boundedElastic().schedule(step);
+        } else {
+            step.run();
+        }
     }
 
     @Override

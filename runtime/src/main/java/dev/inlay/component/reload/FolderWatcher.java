@@ -37,14 +37,13 @@ final class FolderWatcher implements AutoCloseable {
     }
 
     /**
-     * Starts to watch. If the file system does not support that, logs a warning and reports nothing.
+     * Watches nothing until {@link #updateFolders()}. If the file system cannot be watched, logs a warning and reports nothing.
      *
      * @param paths folders, or files whose folders are watched
      * @param changed called on the watching thread; must not block for long
      */
     static FolderWatcher open(List<Path> paths, Runnable changed) {
         FolderWatcher watcher = new FolderWatcher(paths, newService());
-        watcher.updateFolders();
         WatchService service = watcher.service;
         if (service != null) {
             Thread thread = new Thread(() -> run(service, changed), "inlay-resources");
@@ -79,7 +78,7 @@ final class FolderWatcher implements AutoCloseable {
         }
     }
 
-    /** Watches the folders that the paths refer to now, in addition to those that are watched already. */
+    /** Watches the folders that the paths refer to now, in addition to those that are watched already. Blocks. */
     void updateFolders() {
         if (service == null) {
             return;

@@ -20,6 +20,11 @@ class SidecarHttpWireTests extends HttpWireKit {
     private Path folder;
 
     @Override
+    protected boolean hasCryptography() {
+        return true;
+    }
+
+    @Override
     protected WireTarget start(WireSetup setup) throws IOException {
         List<String> program =
                 ChildProcess.javaCommand(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), Daprd.class);

@@ -26,6 +26,11 @@ class EmbeddedApiWireTests extends HttpWireKit {
     private Path folder;
 
     @Override
+    protected boolean hasCryptography() {
+        return true;
+    }
+
+    @Override
     protected WireTarget start(WireSetup setup) throws IOException {
         Path targetFolder = Files.createTempDirectory(folder, "embedded");
         ApplicationLauncher launcher = new ApplicationLauncher(targetFolder);

@@ -5,21 +5,26 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
-import dev.inlay.RuntimeOptions;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ComponentRegistry;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.state.ActorStateAccess;
+import dev.inlay.state.ActorStore;
+import dev.inlay.state.StateBlock;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
+import dev.inlay.telemetry.Telemetry;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.redis.TestCertificate;
+import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,17 +104,22 @@ class MongoStandaloneTests {
                 "authSource=admin",
                 "actorStateStore",
                 "true");
-        InlayRuntime runtime = InlayRuntimes.builder(RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
-                .component(ComponentManifest.of("actors", "state.mongodb", "v1", fields, ResourceSource.of("the test")))
+        ComponentRegistry registry = ComponentRegistry.builder(
+                        new AppIdentity("shop", ""), TimeSource.system(), JsonCodec.standard())
+                .categoryFields(new StateBlock("actors").componentFields())
+                .manifests(List.of(
+                        ComponentManifest.of("actors", "state.mongodb", "v1", fields, ResourceSource.of("the test"))))
                 .build();
+        ActorStateAccess actors = new ActorStateAccess(
+                new ActorStore(registry, null), registry, ResiliencyPolicies.none(), Telemetry.none());
         try {
-            await(runtime.start());
+            await(registry.start());
 
-            assertThat(failureOf(runtime.client(ActorStateAccess.class).get(List.of(new StoreGet("k")))))
+            assertThat(failureOf(actors.get(List.of(new StoreGet("k")))))
                     .hasMessageContaining("has actorStateStore")
                     .hasMessageContaining("a replica set");
         } finally {
-            await(runtime.stop());
+            await(registry.close());
         }
     }
 

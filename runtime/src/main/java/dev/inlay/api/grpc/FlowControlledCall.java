@@ -1,16 +1,14 @@
 package dev.inlay.api.grpc;
 
-import io.grpc.Context;
 import io.grpc.ServerCallHandler;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Subscription;
-import reactor.core.publisher.BaseSubscriber;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 
@@ -22,7 +20,7 @@ final class FlowControlledCall<Q, A> implements StreamObserver<Q> {
 
     private final ServerCallStreamObserver<A> caller;
     private final GrpcErrors errors;
-    private final Sender sender = new Sender();
+    private final Disposable.Swap sender = Disposables.swap();
     private @Nullable FluxSink<Q> requests;
 
     private FlowControlledCall(ServerCallStreamObserver<A> caller, GrpcErrors errors) {
@@ -41,16 +39,13 @@ final class FlowControlledCall<Q, A> implements StreamObserver<Q> {
 
     private void start(Function<Flux<Q>, Flux<A>> method) {
         caller.disableAutoRequest();
-        caller.setOnReadyHandler(sender::demandIfReady);
-        caller.setOnCancelHandler(sender::dispose);
         // ParsingHandler closes the call for a malformed message.
         caller.setOnCloseHandler(sender::dispose);
         Flux<A> responses = method.apply(Flux.create(sink -> {
-                    requests = sink;
-                    sink.onRequest(count -> caller.request((int) Math.min(count, Integer.MAX_VALUE)));
-                }))
-                .contextWrite(TracingInterceptor.reactorContext());
-        Context.ROOT.run(() -> responses.subscribe(sender));
+            requests = sink;
+            sink.onRequest(count -> caller.request((int) Math.min(count, Integer.MAX_VALUE)));
+        }));
+        sender.update(ResponseStream.send(responses, caller, errors));
     }
 
     @Override
@@ -66,39 +61,5 @@ final class FlowControlledCall<Q, A> implements StreamObserver<Q> {
     @Override
     public void onError(Throwable cancelled) {
         sender.dispose();
-    }
-
-    private final class Sender extends BaseSubscriber<A> {
-
-        private final AtomicBoolean isIdle = new AtomicBoolean();
-
-        /** The first response is demanded at once, so that a caller who never reads still gets a timeout. */
-        @Override
-        protected void hookOnSubscribe(Subscription subscription) {
-            request(1);
-        }
-
-        @Override
-        protected void hookOnNext(A response) {
-            caller.onNext(response);
-            isIdle.set(true);
-            demandIfReady();
-        }
-
-        void demandIfReady() {
-            if (caller.isReady() && isIdle.compareAndSet(true, false)) {
-                request(1);
-            }
-        }
-
-        @Override
-        protected void hookOnComplete() {
-            caller.onCompleted();
-        }
-
-        @Override
-        protected void hookOnError(Throwable error) {
-            caller.onError(errors.of(error));
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.reactivestreams.Subscription;
+import reactor.core.Disposable;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 
@@ -21,15 +22,17 @@ final class ResponseStream<A> extends BaseSubscriber<A> {
     }
 
     /** Must be called by the handler of the call, before that returns. */
-    static <A> void send(Flux<A> responses, StreamObserver<A> observer, GrpcErrors errors) {
+    static <A> Disposable send(Flux<A> responses, StreamObserver<A> observer, GrpcErrors errors) {
         ServerCallStreamObserver<A> caller = (ServerCallStreamObserver<A>) observer;
         ResponseStream<A> stream = new ResponseStream<>(caller, errors);
         caller.setOnCancelHandler(stream::dispose);
         caller.setOnReadyHandler(stream::requestIfReady);
         Flux<A> traced = responses.contextWrite(TracingInterceptor.reactorContext());
         Context.ROOT.run(() -> traced.subscribe(stream));
+        return stream;
     }
 
+    /** The first response is requested at once, so that a caller who never reads still gets a timeout. */
     @Override
     protected void hookOnSubscribe(Subscription subscription) {
         request(1);

@@ -1,0 +1,60 @@
+package dev.inlay.spring;
+
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanClassLoaderAware;
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+
+/** Leaves out auto-configurations of Spring Boot that only the driver of a component has switched on. */
+abstract class UnwantedClientFilter implements AutoConfigurationImportFilter, BeanClassLoaderAware, EnvironmentAware {
+
+    private final Set<String> configurations;
+    private final BiPredicate<String, ClassLoader> isPresent;
+    private ClassLoader classes = UnwantedClientFilter.class.getClassLoader();
+    private @Nullable Environment environment;
+
+    /** @param isPresent whether the class with the given name is present */
+    UnwantedClientFilter(Set<String> configurations, BiPredicate<String, ClassLoader> isPresent) {
+        this.configurations = configurations;
+        this.isPresent = isPresent;
+    }
+
+    /** Whether a component uses the driver, and the application does not. */
+    abstract boolean isDriverOfRuntime();
+
+    @Override
+    public void setBeanClassLoader(ClassLoader classes) {
+        this.classes = classes;
+    }
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public boolean[] match(@Nullable String[] candidates, AutoConfigurationMetadata metadata) {
+        boolean[] matches = new boolean[candidates.length];
+        for (int i = 0; i < candidates.length; i++) {
+            String candidate = candidates[i];
+            matches[i] = candidate == null || !configurations.contains(candidate) || !isDriverOfRuntime();
+        }
+        return matches;
+    }
+
+    ClassLoader classes() {
+        return classes;
+    }
+
+    boolean hasClass(String name) {
+        return isPresent.test(name, classes);
+    }
+
+    boolean hasProperty(String name) {
+        return environment != null && environment.containsProperty(name);
+    }
+}

@@ -195,6 +195,6 @@ class TestFaultsTests extends ShopFixture {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> faults.fail("store"))
                 .withMessageContaining(
-                        "guarded, imported, lockstore, patient, pubsub, retrying, settings, statestore, stubborn");
+                        "guarded, imported, keys, lockstore, patient, pubsub, retrying, settings, statestore, stubborn");
     }
 }

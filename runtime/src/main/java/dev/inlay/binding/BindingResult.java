@@ -39,7 +39,7 @@ public final class BindingResult {
     /**
      * The data, read from JSON; null if there are none. {@code byte[]} and {@code String} get them as they are.
      *
-     * @throws CodecException if they cannot be read as this type
+     * @throws dev.inlay.codec.CodecException if they cannot be read as this type
      */
     public <T> @Nullable T as(Class<T> type) {
         return BindingData.decode(bytes, type, json);

@@ -17,6 +17,18 @@
       <artifactId>inlay-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-brave</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.zipkin.reporter2</groupId>
+      <artifactId>zipkin-reporter-brave</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-testkit</artifactId>
     </dependency>
@@ -155,9 +167,7 @@
                 <configuration>
                   <mainClass>dev.inlay.benchmarks.Benchmarks</mainClass>
                   <systemPropertyVariables>
-                    <benchmark.sidecar>${maven.multiModuleProjectDirectory}/sidecar/target/bin/daprd</benchmark.sidecar>
-                    <benchmark.startup>${maven.multiModuleProjectDirectory}/tests/startup-applications</benchmark.startup>
-                    <benchmark.control-plane>${maven.multiModuleProjectDirectory}/control-plane/target/bin</benchmark.control-plane>
+                    <benchmark.repository>${maven.multiModuleProjectDirectory}</benchmark.repository>
                   </systemPropertyVariables>
                   <!-- The default would restrict the JVM to the first compiler tier. -->
                   <optimizedLaunch>false</optimizedLaunch>

@@ -1,69 +1,81 @@
 package dev.inlay.benchmarks;
 
+import dev.inlay.benchmarks.actor.ActorBenchmark;
+import dev.inlay.benchmarks.event.EventBenchmark;
+import dev.inlay.benchmarks.invoke.InvokeBenchmark;
+import dev.inlay.benchmarks.rig.Rig;
+import dev.inlay.benchmarks.rig.Settings;
+import dev.inlay.benchmarks.start.FootprintBenchmark;
+import dev.inlay.benchmarks.state.StateBenchmark;
+import dev.inlay.benchmarks.table.Row;
+import dev.inlay.benchmarks.table.Table;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
-/**
- * Runs the benchmarks that are passed as arguments ({@code invoke}, {@code state}, {@code sidecar}, {@code footprint}, {@code startup}, {@code actors}),
- * or all of them.
- */
+/** Runs the benchmarks whose names are the arguments, or all of them, and prints one table. */
 public final class Benchmarks {
 
     private Benchmarks() {}
 
-    public static void main(String[] arguments) throws IOException {
-        Settings settings = Settings.from(System.getenv());
-        Report report = new Report(new PrintStream(System.out, true, StandardCharsets.UTF_8));
-        report.line("Java " + Runtime.version() + ", " + System.getProperty("os.name") + ", "
-                + Runtime.getRuntime().availableProcessors() + " processors; " + settings.rounds() + " rounds of "
-                + settings.roundLength().toSeconds() + " s in turns, after "
-                + settings.warmUp().toSeconds() + " s of warm-up each");
-        List<String> names = arguments.length == 0
-                ? List.of("footprint", "startup", "sidecar", "invoke", "state", "pubsub", "actors")
-                : List.of(arguments);
-        for (String name : names) {
-            Path folder = Files.createTempDirectory("inlay-benchmark-");
-            try {
-                run(name, settings, folder, report);
-            } finally {
-                delete(folder);
-            }
-        }
-        System.exit(0);
+    @FunctionalInterface
+    private interface Benchmark {
+        void run(Rig rig, Consumer<Row> rows) throws IOException;
     }
 
-    private static void run(String name, Settings settings, Path folder, Report report) {
-        switch (name) {
-            case "invoke" -> new InvokeBenchmark(settings, folder, report).run();
-            case "state" -> {
-                if (settings.operations().matcher("redis").find()) {
-                    new RedisStateBenchmark(settings, folder, report).run();
-                }
-                if (settings.operations().matcher("postgresql").find()) {
-                    new PostgresStateBenchmark(settings, folder, report).run();
-                }
-            }
-            case "sidecar" -> new SidecarBenchmark(settings, folder, report).run();
-            case "footprint" -> new FootprintBenchmark(settings, folder, report).run();
-            case "startup" -> new StartupBenchmark(settings, folder, report).run();
-            case "pubsub" -> new PubsubBenchmark(settings, folder, report).run();
-            case "actors" -> new ActorBenchmark(settings, folder, report).run();
-            default ->
-                throw new IllegalArgumentException("unknown benchmark '" + name
-                        + "' (expected: footprint, startup, sidecar, invoke, state, pubsub or actors)");
-        }
+    private static Map<String, List<Benchmark>> all() {
+        Map<String, List<Benchmark>> all = new LinkedHashMap<>();
+        all.put(
+                "invoke",
+                List.of(InvokeBenchmark::onNetty, InvokeBenchmark::onTomcat, InvokeBenchmark::withMtlsAndTracing));
+        all.put("state", List.of(StateBenchmark::onRedis, StateBenchmark::onPostgres));
+        all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres));
+        all.put("pubsub", List.of(EventBenchmark::onRedis, EventBenchmark::onKafka));
+        all.put("footprint", List.of(FootprintBenchmark::run));
+        return all;
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+    public static void main(String[] arguments) {
+        int status = 0;
+        try {
+            run(
+                    List.of(arguments),
+                    Settings.from(System.getenv()),
+                    new PrintStream(System.out, true, StandardCharsets.UTF_8));
+        } catch (IOException | RuntimeException e) {
+            LoggerFactory.getLogger(Benchmarks.class).error("the benchmark has failed", e);
+            status = 1;
+        }
+        // Some clients leave threads that are no daemons.
+        System.exit(status);
+    }
+
+    private static void run(List<String> names, Settings settings, PrintStream out) throws IOException {
+        Map<String, List<Benchmark>> benchmarks = all();
+        if (!benchmarks.keySet().containsAll(names)) {
+            throw new IllegalArgumentException(
+                    "unknown benchmark in " + names + " (expected: " + benchmarks.keySet() + ")");
+        }
+        out.printf(
+                "Java %s, %s, %d processors, %d callers, %d rounds of %d s. %s%n%n%s%n",
+                Runtime.version(),
+                System.getProperty("os.name"),
+                Runtime.getRuntime().availableProcessors(),
+                settings.concurrency(),
+                settings.rounds(),
+                settings.roundLength().toSeconds(),
+                settings.daprd() == null ? "DAPR_BIN is not set: daprd is not measured." : "daprd: " + settings.daprd(),
+                Table.HEADER);
+        for (String name : names.isEmpty() ? benchmarks.keySet() : names) {
+            for (Benchmark benchmark : benchmarks.getOrDefault(name, List.of())) {
+                try (Rig rig = new Rig(settings)) {
+                    benchmark.run(rig, row -> out.println(Table.line(row)));
+                }
             }
         }
     }

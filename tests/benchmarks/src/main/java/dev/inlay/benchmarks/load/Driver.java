@@ -1,0 +1,120 @@
+package dev.inlay.benchmarks.load;
+
+import dev.inlay.benchmarks.rig.HttpApiClient;
+import dev.inlay.benchmarks.rig.MeasuredProcess;
+import dev.inlay.benchmarks.rig.Rig;
+import dev.inlay.benchmarks.rig.Settings;
+import dev.inlay.testkit.process.ChildProcess;
+import dev.inlay.testkit.process.FreePorts;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A JVM that generates the load of one contender, so that no other's code spoils its profiles or shares its warm-up. It gets a line with
+ * the length and the name of a work, and returns a line with the result.
+ */
+public final class Driver implements Entrant {
+
+    private static final String PORT = "--driver-port=";
+    private static final String UNKNOWN = "unknown";
+
+    private final int port;
+    private final ChildProcess process;
+    private final List<MeasuredProcess> processes;
+
+    /**
+     * Starts a driver.
+     *
+     * @param main a class whose main method calls {@link #serve}; it gets the arguments, and one more after them
+     * @param servers the JVMs that it calls
+     */
+    public Driver(Rig rig, Class<?> main, List<ChildProcess> servers, String... arguments) throws IOException {
+        this.port = FreePorts.find();
+        this.process = rig.java(
+                main,
+                Stream.concat(Stream.of(arguments), Stream.of(PORT + port)).toArray(String[]::new));
+        this.processes = Stream.concat(Stream.of(process), servers.stream())
+                .map(MeasuredProcess::new)
+                .toList();
+    }
+
+    /**
+     * Runs the operations that the benchmark asks for, until the process is stopped. A failure ends the process.
+     *
+     * @param arguments those of the main method
+     * @param operations by the name of their work
+     */
+    public static void serve(String[] arguments, Map<String, Operation> operations) {
+        int port = Integer.parseInt(arguments[arguments.length - 1].substring(PORT.length()));
+        try (ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
+            while (true) {
+                try (Socket socket = server.accept()) {
+                    String[] request = readLine(socket).split(" ", 2);
+                    Operation operation = operations.get(request[1]);
+                    writeLine(socket, operation == null ? UNKNOWN : run(operation, Duration.parse(request[0])));
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            LoggerFactory.getLogger(Driver.class).error("the load has failed", e);
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private static String run(Operation operation, Duration length) {
+        if (length.isZero()) {
+            HttpApiClient.awaitSuccess(operation::call);
+        }
+        Round round = new LoadGenerator(Settings.from(System.getenv()).concurrency()).run(operation, length);
+        return round.calls() + " " + round.elapsed();
+    }
+
+    @Override
+    public @Nullable Load load(String work) {
+        AtomicReference<String> first = new AtomicReference<>("");
+        process.awaitReady(() -> {
+            first.set(exchange(work, Duration.ZERO));
+            return true;
+        });
+        if (UNKNOWN.equals(first.get())) {
+            return null;
+        }
+        return length -> {
+            String[] response = exchange(work, length).split(" ", 2);
+            return new Round(Long.parseLong(response[0]), Duration.parse(response[1]));
+        };
+    }
+
+    private String exchange(String work, Duration length) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            writeLine(socket, length + " " + work);
+            return readLine(socket);
+        } catch (EOFException e) {
+            throw new IllegalStateException("'" + work + "' has failed:\n" + String.join("\n", process.lines()), e);
+        }
+    }
+
+    private static void writeLine(Socket socket, String line) throws IOException {
+        new DataOutputStream(socket.getOutputStream()).writeUTF(line);
+    }
+
+    private static String readLine(Socket socket) throws IOException {
+        return new DataInputStream(socket.getInputStream()).readUTF();
+    }
+
+    @Override
+    public List<MeasuredProcess> processes() {
+        return processes;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.inlay.benchmarks.load;
+
+import dev.inlay.benchmarks.rig.MeasuredProcess;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A contender that is ready for some works. */
+public interface Entrant {
+
+    /** Returns how it does a work; null if it takes no part in that one. */
+    @Nullable Load load(String work);
+
+    /** Returns the processes whose compilers must be idle before it is measured. */
+    List<MeasuredProcess> processes();
+
+    /** Returns the sidecars that do its work. */
+    default List<MeasuredProcess> sidecars() {
+        return List.of();
+    }
+}

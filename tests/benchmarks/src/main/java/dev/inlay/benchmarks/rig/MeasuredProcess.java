@@ -1,0 +1,69 @@
+package dev.inlay.benchmarks.rig;
+
+import dev.inlay.testkit.process.ChildProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads what a process has used. Needs Linux. */
+public record MeasuredProcess(ProcessHandle process) {
+
+    /** The unit of the times in {@code /proc/<pid>/stat}. */
+    private static final Duration CLOCK_TICK = Duration.ofMillis(10);
+
+    /** A JIT compiler's line in {@code stat}. User and system time are the 12th and 13th field after the name. */
+    private static final Pattern COMPILER = Pattern.compile("\\(C[12] Compiler[^)]*\\)(?: \\S+){11} (\\d+) (\\d+)");
+
+    public MeasuredProcess(ChildProcess process) {
+        this(process.handle());
+    }
+
+    /** Returns the resident memory (RSS) in MiB, including shared pages. */
+    public double residentMebibytes() {
+        Path status = proc("status");
+        try (Stream<String> lines = Files.lines(status)) {
+            return lines.filter(line -> line.startsWith("VmRSS:"))
+                    .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")) / 1024)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(status + " does not contain VmRSS"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the memory of a process can be read only on Linux", e);
+        }
+    }
+
+    /** Returns the user and system time so far. Its resolution is 10 ms. */
+    public Duration cpuTime() {
+        return process.info()
+                .totalCpuDuration()
+                .orElseThrow(() ->
+                        new IllegalStateException("the CPU time of process " + process.pid() + " cannot be read"));
+    }
+
+    /** Returns the CPU time of the JIT compilers so far; zero for a process that is no JVM. */
+    public Duration compilationTime() {
+        try (Stream<Path> threads = Files.list(proc("task"))) {
+            return CLOCK_TICK.multipliedBy(
+                    threads.mapToLong(MeasuredProcess::compilationTicks).sum());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the threads of a process can be read only on Linux", e);
+        }
+    }
+
+    private static long compilationTicks(Path thread) {
+        try {
+            Matcher times = COMPILER.matcher(Files.readString(thread.resolve("stat")));
+            return times.find() ? Long.parseLong(times.group(1)) + Long.parseLong(times.group(2)) : 0;
+        } catch (IOException threadHasEnded) {
+            return 0;
+        }
+    }
+
+    private Path proc(String name) {
+        return Path.of("/proc", Long.toString(process.pid()), name);
+    }
+}

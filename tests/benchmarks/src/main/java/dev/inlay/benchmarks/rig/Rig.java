@@ -1,0 +1,94 @@
+package dev.inlay.benchmarks.rig;
+
+import dev.inlay.testkit.daprd.ControlPlaneProgram;
+import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.process.ChildProcess;
+import dev.inlay.testkit.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.springframework.util.FileSystemUtils;
+
+/** Starts the programs of a benchmark in a temporary folder. Closing it stops them and deletes the folder. Not thread-safe. */
+public final class Rig implements AutoCloseable {
+
+    private final Settings settings;
+    private final Path folder;
+    private final Deque<AutoCloseable> owned = new ArrayDeque<>();
+
+    public Rig(Settings settings) throws IOException {
+        this.settings = settings;
+        this.folder = Files.createTempDirectory("inlay-benchmark-");
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    /** Closes something with this rig, before all that was added earlier. */
+    public <T extends AutoCloseable> T own(T resource) {
+        owned.push(resource);
+        return resource;
+    }
+
+    /** Creates an empty folder. */
+    public Path newFolder(String name) throws IOException {
+        return Files.createTempDirectory(folder, name);
+    }
+
+    /** Creates a folder with these manifests. */
+    public Path manifests(String... manifests) throws IOException {
+        Path resources = newFolder("manifests");
+        Files.writeString(resources.resolve("manifests.yaml"), String.join("---\n", manifests));
+        return resources;
+    }
+
+    /** Starts a class in a JVM of its own, with the collector that a JVM chooses in a small container. */
+    public ChildProcess java(Class<?> main, String... arguments) throws IOException {
+        Path home = newFolder(main.getSimpleName());
+        List<String> options = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", "-Duser.home=" + home);
+        return own(ChildProcess.start(
+                ChildProcess.javaCommand(options, main, arguments),
+                Map.of("HOME", home.toString()),
+                home.resolve("output.log")));
+    }
+
+    /** Starts a sidecar with its default settings, which include metrics. */
+    public Daprd sidecar(Path program, Daprd.Builder sidecar) throws IOException {
+        return own(sidecar.program(program).metrics().flag("--log-level=warn").start(newFolder("sidecar")));
+    }
+
+    /** Starts Inlay's placement service, which serves daprd too, and returns its address. */
+    public String placement() throws IOException {
+        int port = FreePorts.find();
+        own(ControlPlaneProgram.placement(
+                controlPlane("placement"), port, newFolder("placement").resolve("output.log")));
+        return "127.0.0.1:" + port;
+    }
+
+    /** Starts another program of Inlay's control plane on a port. */
+    public ChildProcess controlPlane(String name, int port, String... flags) throws IOException {
+        return own(ControlPlaneProgram.start(
+                controlPlane(name), port, List.of(flags), newFolder(name).resolve("output.log")));
+    }
+
+    private Path controlPlane(String name) {
+        return settings.repository().resolve("control-plane/target/bin").resolve(name);
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!owned.isEmpty()) {
+            try {
+                owned.pop().close();
+            } catch (Exception e) {
+                throw new IOException("a program of the benchmark did not stop", e);
+            }
+        }
+        FileSystemUtils.deleteRecursively(folder);
+    }
+}

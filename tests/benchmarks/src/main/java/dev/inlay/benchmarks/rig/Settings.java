@@ -1,0 +1,95 @@
+package dev.inlay.benchmarks.rig;
+
+import dev.inlay.benchmarks.table.Contender;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings of the benchmarks from environment variables.
+ *
+ * @param rounds the number of measurements of each contender ({@code BENCH_ROUNDS})
+ * @param roundLength the duration of a measurement ({@code BENCH_SECONDS})
+ * @param warmUpLimit the longest warm-up of a contender ({@code BENCH_WARMUP_SECONDS})
+ * @param concurrency the number of concurrent callers ({@code BENCH_CONCURRENCY})
+ * @param operations selects rows by their work ({@code BENCH_OPERATIONS})
+ * @param contenders selects contenders by their name ({@code BENCH_CONTENDERS})
+ * @param daprd the path of daprd ({@code DAPR_BIN}); null if it is not set
+ * @param sidecar the path of Inlay's sidecar ({@code SIDECAR_BIN}); by default the one that the build has created
+ * @param repository the root of the repository, in which everything is built
+ */
+public record Settings(
+        int rounds,
+        Duration roundLength,
+        Duration warmUpLimit,
+        int concurrency,
+        Pattern operations,
+        Pattern contenders,
+        @Nullable Path daprd,
+        Path sidecar,
+        Path repository) {
+
+    /** Reads the settings. */
+    public static Settings from(Map<String, String> environment) {
+        Path repository =
+                Path.of(System.getProperty("benchmark.repository", "")).toAbsolutePath();
+        Path sidecar = program("SIDECAR_BIN", environment.get("SIDECAR_BIN"));
+        return new Settings(
+                number(environment, "BENCH_ROUNDS", 5),
+                Duration.ofSeconds(number(environment, "BENCH_SECONDS", 1)),
+                Duration.ofSeconds(number(environment, "BENCH_WARMUP_SECONDS", 60)),
+                number(environment, "BENCH_CONCURRENCY", 16),
+                Pattern.compile(environment.getOrDefault("BENCH_OPERATIONS", ""), Pattern.CASE_INSENSITIVE),
+                Pattern.compile(environment.getOrDefault("BENCH_CONTENDERS", ""), Pattern.CASE_INSENSITIVE),
+                program("DAPR_BIN", environment.get("DAPR_BIN")),
+                sidecar == null ? repository.resolve("sidecar/target/bin/daprd") : sidecar,
+                repository);
+    }
+
+    /** Whether one of these works is to be measured. */
+    public boolean includes(String... works) {
+        return Stream.of(works).anyMatch(operations.asPredicate());
+    }
+
+    /** Whether a contender takes part. */
+    public boolean includes(Contender contender) {
+        return contenders.matcher(contender.label()).find() && (contender != Contender.DAPRD || daprd != null);
+    }
+
+    /** Returns the programs of the sidecars that take part. */
+    public Map<Contender, Path> sidecars() {
+        Map<Contender, Path> programs = new EnumMap<>(Map.of(Contender.SIDECAR, sidecar));
+        if (daprd != null) {
+            programs.put(Contender.DAPRD, daprd);
+        }
+        programs.keySet().removeIf(contender -> !includes(contender));
+        return programs;
+    }
+
+    private static int number(Map<String, String> environment, String name, int defaultValue) {
+        String text = environment.getOrDefault(name, "");
+        if (text.isBlank()) {
+            return defaultValue;
+        }
+        if (!text.matches("[1-9]\\d{0,5}")) {
+            throw new IllegalArgumentException(name + " is '" + text + "' (expected: a whole number from 1)");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static @Nullable Path program(String name, @Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return null;
+        }
+        Path path = Path.of(text);
+        if (!Files.isExecutable(path)) {
+            throw new IllegalArgumentException(name + " is '" + text + "', which is not an executable file");
+        }
+        return path.toAbsolutePath();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.inlay.benchmarks.rig;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Properties of the Spring Boot applications in the benchmarks. */
+public final class SpringApplications {
+
+    private static final String TRACING = "org.springframework.boot.actuate.autoconfigure.tracing.";
+
+    private SpringApplications() {}
+
+    /**
+     * Returns the arguments of an application.
+     *
+     * @param zipkin where the spans of all calls go; null for no tracing
+     */
+    public static String[] arguments(String appId, @Nullable String zipkin, List<String> others) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--spring.application.name=" + appId,
+                "--spring.main.banner-mode=off",
+                "--inlay.host-address=127.0.0.1"));
+        if (zipkin == null) {
+            arguments.add("--spring.autoconfigure.exclude=" + TRACING + "BraveAutoConfiguration," + TRACING
+                    + "MicrometerTracingAutoConfiguration," + TRACING + "zipkin.ZipkinAutoConfiguration");
+        } else {
+            arguments.add("--management.tracing.sampling.probability=1");
+            arguments.add("--management.zipkin.tracing.endpoint=" + zipkin);
+        }
+        arguments.addAll(others);
+        return arguments.toArray(String[]::new);
+    }
+}

@@ -1,0 +1,5 @@
+/** The servers, sidecars and clients that the benchmarks share. */
+@NullMarked
+package dev.inlay.benchmarks.rig;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Start time and idle memory. */
+@NullMarked
+package dev.inlay.benchmarks.start;
+
+import org.jspecify.annotations.NullMarked;

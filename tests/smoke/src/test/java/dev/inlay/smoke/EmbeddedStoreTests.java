@@ -24,7 +24,7 @@ class EmbeddedStoreTests {
 
     @BeforeEach
     void createServices() {
-        services = new SampleServices(home);
+        services = SampleServices.extracted(home);
     }
 
     @AfterEach
@@ -34,6 +34,8 @@ class EmbeddedStoreTests {
 
     @Test
     void ordersArriveInSequenceAndArePersisted() {
+        // The packaged jars must find each other, too.
+        services = SampleServices.packaged(home);
         Program orders = services.startOrderService();
         Program client = services.startClientService();
 

@@ -35,18 +35,8 @@ class ImageModulesTests {
 
     @Test
     void imagesHaveTheModulesOfTheSamples(@TempDir Path home) throws IOException {
-        try (Program extraction = Program.command(List.of(
-                        BuildArtifacts.java().toString(),
-                        "-Djarmode=tools",
-                        "-jar",
-                        BuildArtifacts.orderService().toString(),
-                        "extract",
-                        "--destination",
-                        home.resolve("application").toString()))
-                .start(home)) {
-            assertThat(extraction.awaitExit()).isZero();
-        }
-        try (Stream<Path> files = Files.walk(home.resolve("application"))) {
+        Path jar = ExtractedJars.extract(BuildArtifacts.orderService(), home);
+        try (Stream<Path> files = Files.walk(jar.getParent())) {
             assertThatImagesHaveModulesOf(files.map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))
                     .toArray(String[]::new));

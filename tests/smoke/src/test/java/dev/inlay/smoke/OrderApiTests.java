@@ -25,7 +25,7 @@ class OrderApiTests {
 
     @BeforeAll
     static void start() {
-        services = new SampleServices(home);
+        services = SampleServices.packaged(home);
         services.awaitReady(services.startOrderService());
     }
 

@@ -47,10 +47,14 @@ final class Program implements AutoCloseable {
         return new Builder(List.copyOf(command));
     }
 
-    /** Runs a jar, with only the first JIT compiler to start faster. */
+    /** Runs a jar, with only the first JIT compiler and the simplest garbage collector to start faster. */
     static Builder jar(Path jar, String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of(BuildArtifacts.java().toString(), "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
+        List<String> command = new ArrayList<>(List.of(
+                BuildArtifacts.java().toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-jar",
+                jar.toString()));
         command.addAll(List.of(arguments));
         return new Builder(command);
     }

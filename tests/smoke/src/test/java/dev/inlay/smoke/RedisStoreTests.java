@@ -24,7 +24,7 @@ class RedisStoreTests {
 
     @BeforeEach
     void createServices() {
-        services = new SampleServices(home);
+        services = SampleServices.extracted(home);
         redis = new RedisProcess(home);
     }
 

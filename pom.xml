@@ -577,6 +577,8 @@
             <systemPropertyVariables>
               <test.module>${project.artifactId}</test.module>
               <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+              <!-- A leak is reported with the stack trace of its allocation; one for each access is slow. -->
+              <io.netty.leakDetection.targetRecords>0</io.netty.leakDetection.targetRecords>
               <!-- Applications otherwise take two seconds to close. -->
               <reactor.netty.ioShutdownQuietPeriod>0</reactor.netty.ioShutdownQuietPeriod>
             </systemPropertyVariables>
@@ -871,6 +873,11 @@
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
               <detectOfflineLinks>false</detectOfflineLinks>
+              <!-- Each module starts a JVM that runs for seconds. -->
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+              </additionalJOptions>
             </configuration>
             <executions>
               <execution>

@@ -7,6 +7,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import java.net.URI;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Passes requests to a servlet application through a connection to its own web server. */
 @InternalApi
@@ -14,6 +15,7 @@ public final class LoopbackAppChannel implements AppChannel {
 
     private final HttpAppChannel http = new HttpAppChannel(this::address);
     private final ApplicationWebServer server;
+    private volatile boolean hasResponded;
 
     public LoopbackAppChannel(ApplicationWebServer server) {
         this.server = server;
@@ -21,7 +23,21 @@ public final class LoopbackAppChannel implements AppChannel {
 
     @Override
     public Mono<InvokeResponse> invoke(InvokeRequest request) {
-        return http.invoke(request);
+        URI address = server.address();
+        if (address != null && "http".equals(address.getScheme()) && BlockingInitRequest.matches(request)) {
+            // Without a response, the usual client tries again and reports the reason.
+            return BlockingInitRequest.send(address, request).switchIfEmpty(Mono.defer(() -> call(request)));
+        }
+        return call(request);
+    }
+
+    /** The first call creates the client and its event loops, for which the caller's event loop must not wait. */
+    private Mono<InvokeResponse> call(InvokeRequest request) {
+        return hasResponded
+                ? http.invoke(request)
+                : http.invoke(request)
+                        .subscribeOn(Schedulers.boundedElastic())
+                        .doOnNext(response -> hasResponded = true);
     }
 
     private URI address() {

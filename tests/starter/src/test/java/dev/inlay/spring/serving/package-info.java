@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.serving;
+
+import org.jspecify.annotations.NullMarked;

@@ -23,7 +23,6 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 
@@ -62,11 +61,16 @@ public final class BeanMethodRegistrar
 
     @Override
     public void afterSingletonsInstantiated() {
+        MethodAnnotations annotations = new MethodAnnotations();
         for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type =
                     ScopedProxyUtils.isScopedTarget(bean) ? null : AutoProxyUtils.determineTargetClass(beans, bean);
             if (type != null) {
-                kinds.forEach(kind -> addMethods(bean, type, kind));
+                for (MethodKind<?> kind : kinds) {
+                    if (annotations.mayHave(type, kind.annotation())) {
+                        addMethods(bean, type, kind);
+                    }
+                }
             }
         }
         kinds.forEach(MethodKind::checkSettings);
@@ -82,9 +86,6 @@ public final class BeanMethodRegistrar
     }
 
     private <A extends Annotation> void addMethods(String bean, Class<?> type, MethodKind<A> kind) {
-        if (!AnnotationUtils.isCandidateClass(type, kind.annotation())) {
-            return;
-        }
         Map<Method, A> annotated = annotatedMethods(type, kind.annotation());
         if (!annotated.isEmpty() && !found.contains(kind)) {
             found.add(kind);

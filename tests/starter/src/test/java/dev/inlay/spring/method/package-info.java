@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.method;
+
+import org.jspecify.annotations.NullMarked;

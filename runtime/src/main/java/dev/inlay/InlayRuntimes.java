@@ -55,9 +55,12 @@ public final class InlayRuntimes {
         JsonCodec codec = JsonCodec.standard();
         ObservationRegistry observations = ObservationRegistry.NOOP;
         Propagator propagator = Propagator.NOOP;
-        CircuitBreakerRegistry circuitBreakers = CircuitBreakerRegistry.ofDefaults();
-        RetryRegistry retries = RetryRegistry.ofDefaults();
-        TimeLimiterRegistry timeLimiters = TimeLimiterRegistry.ofDefaults();
+
+        @Nullable CircuitBreakerRegistry circuitBreakers;
+
+        @Nullable RetryRegistry retries;
+
+        @Nullable TimeLimiterRegistry timeLimiters;
 
         @Nullable Telemetry telemetry;
 

@@ -16,9 +16,13 @@ import dev.inlay.component.ValidatedComponents;
 import dev.inlay.middleware.Pipelines;
 import dev.inlay.resiliency.ConfiguredPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.github.resilience4j.retry.RetryRegistry;
+import io.github.resilience4j.timelimiter.TimeLimiterRegistry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -141,11 +145,16 @@ record RuntimePlan(
 
     /** New policies, whose circuit breakers are closed. */
     static ResiliencyPolicies policies(InlayRuntimes.Builder builder, Manifests manifests) {
+        List<Resource> resources = manifests.resources(ResourceKind.RESILIENCY);
+        if (resources.isEmpty()) {
+            // Without loading Resilience4j.
+            return ResiliencyPolicies.none();
+        }
         return ConfiguredPolicies.of(
-                manifests.resources(ResourceKind.RESILIENCY),
-                builder.circuitBreakers,
-                builder.retries,
-                builder.timeLimiters,
+                resources,
+                Objects.requireNonNullElseGet(builder.circuitBreakers, CircuitBreakerRegistry::ofDefaults),
+                Objects.requireNonNullElseGet(builder.retries, RetryRegistry::ofDefaults),
+                Objects.requireNonNullElseGet(builder.timeLimiters, TimeLimiterRegistry::ofDefaults),
                 builder.policyListener(),
                 builder.time);
     }

@@ -21,6 +21,7 @@
   </properties>
 
   <modules>
+    <module>startup-applications</module>
     <module>starter</module>
     <module>caller-context</module>
     <module>wire</module>
@@ -79,12 +80,6 @@
       <modules>
         <module>kotlin</module>
         <module>outbox</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>bench</id>
-      <modules>
-        <module>startup-applications</module>
       </modules>
     </profile>
   </profiles>

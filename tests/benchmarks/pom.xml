@@ -112,18 +112,6 @@
         </dependency>
         <dependency>
           <groupId>dev.inlay</groupId>
-          <artifactId>inlay-startup-libraries</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.inlay</groupId>
           <artifactId>inlay-startup-slim</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
@@ -137,6 +125,30 @@
         <dependency>
           <groupId>dev.inlay</groupId>
           <artifactId>inlay-startup-complete</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-startup-plain-boot4</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-startup-slim-boot4</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <exclusions>

@@ -19,18 +19,52 @@
 
   <modules>
     <module>plain</module>
-    <module>libraries</module>
     <module>slim</module>
-    <module>complete</module>
   </modules>
 
   <build>
+    <finalName>application</finalName>
     <sourceDirectory>${project.basedir}/../src/main/java</sourceDirectory>
     <plugins>
       <plugin>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For StartupClassesTests. -->
+            <id>class-path</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/${classes.folder}runtime.classpath</outputFile>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Only the benchmark needs the other applications, and executable jars. -->
+      <id>bench</id>
+      <modules>
+        <module>complete</module>
+        <module>plain-boot4</module>
+        <module>slim-boot4</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -6,6 +6,7 @@ import dev.inlay.benchmarks.invoke.InvokeBenchmark;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
 import dev.inlay.benchmarks.start.FootprintBenchmark;
+import dev.inlay.benchmarks.start.StartupBenchmark;
 import dev.inlay.benchmarks.state.StateBenchmark;
 import dev.inlay.benchmarks.table.Row;
 import dev.inlay.benchmarks.table.Table;
@@ -37,6 +38,7 @@ public final class Benchmarks {
         all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres));
         all.put("pubsub", List.of(EventBenchmark::onRedis, EventBenchmark::onKafka));
         all.put("footprint", List.of(FootprintBenchmark::run));
+        all.put("startup", List.of(StartupBenchmark::run));
         return all;
     }
 

@@ -7,11 +7,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged sidecar, {@code target/bin/daprd}, started from the command line. */
 class SidecarProgramTests {
+
+    /** The time of the start and the idle memory grow with the classes, lambdas included. */
+    private static final long CLASS_BUDGET = 3_600;
+
+    /** Up to three parts of the package of a class in the JVM's log, unless it is the JDK's. */
+    private static final Pattern LOADED_PACKAGE =
+            Pattern.compile("] (?!(?:javax?|jdk|sun|com\\.sun)\\.)(\\w+(?:\\.[a-z]\\w*){0,2})\\.\\S+ source: ");
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -80,7 +91,7 @@ class SidecarProgramTests {
     }
 
     @Test
-    void opensNoModuleThatNoManifestNames() throws IOException {
+    void opensNoModuleThatNoManifestNamesAndKeepsItsBudgetOfClasses() throws IOException {
         Path loaded = home.resolve("loaded.txt");
         try (Program program = sidecar()
                 .with("DAPRD_JAVA_OPTIONS", "-Xlog:class+load:file=" + loaded)
@@ -88,7 +99,21 @@ class SidecarProgramTests {
             program.awaitLine("dapr initialized. Status: Running.");
 
             assertThat(Files.readString(loaded)).contains(".ModuleSource ").doesNotContain(".ModuleFolder ");
+            Map<String, Long> packages = classesByPackage(loaded);
+            assertThat(packages.values().stream().mapToLong(Long::longValue).sum())
+                    .as("""
+                            Classes that an idle sidecar loads, without the JDK's. Load the new ones on first use, or, if every \
+                            start needs them, set CLASS_BUDGET in SidecarProgramTests to 3 %% above the count. By package: %s
+                            """, packages)
+                    .isLessThanOrEqualTo(CLASS_BUDGET);
         }
+    }
+
+    private static Map<String, Long> classesByPackage(Path log) throws IOException {
+        return LOADED_PACKAGE
+                .matcher(Files.readString(log))
+                .results()
+                .collect(Collectors.groupingBy(match -> match.group(1), TreeMap::new, Collectors.counting()));
     }
 
     @Test

@@ -7,22 +7,22 @@
     <artifactId>inlay-startup-applications</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>inlay-startup-libraries</artifactId>
-  <name>Inlay :: tests :: startup-applications :: libraries</name>
-  <description>The libraries of the complete starter without Inlay</description>
+  <artifactId>inlay-startup-slim-boot4</artifactId>
+  <name>Inlay :: tests :: startup-applications :: slim-boot4</name>
+  <description>The slim starter on Spring Boot 4</description>
+
+  <properties>
+    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-spring-boot4-starter-slim</artifactId>
     </dependency>
   </dependencies>
 </project>

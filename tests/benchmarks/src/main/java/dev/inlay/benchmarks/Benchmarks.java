@@ -2,6 +2,7 @@ package dev.inlay.benchmarks;
 
 import dev.inlay.benchmarks.actor.ActorBenchmark;
 import dev.inlay.benchmarks.event.EventBenchmark;
+import dev.inlay.benchmarks.growth.GrowthBenchmark;
 import dev.inlay.benchmarks.invoke.InvokeBenchmark;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
@@ -37,6 +38,7 @@ public final class Benchmarks {
         all.put("state", List.of(StateBenchmark::onRedis, StateBenchmark::onPostgres));
         all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres));
         all.put("pubsub", List.of(EventBenchmark::onRedis, EventBenchmark::onKafka));
+        all.put("growth", List.of(GrowthBenchmark::run));
         all.put("footprint", List.of(FootprintBenchmark::run));
         all.put("startup", List.of(StartupBenchmark::run));
         return all;

@@ -41,6 +41,11 @@ public final class Manifests {
         return component(PUBSUB, "pubsub.redis", "v1", host(redis), field("maxLenApprox", STREAM_LENGTH));
     }
 
+    /** @param poolSize the most connections of daprd; Inlay has no pool */
+    public static String pubsub(Redis redis, int poolSize) {
+        return component(PUBSUB, "pubsub.redis", "v1", host(redis), field("poolSize", poolSize));
+    }
+
     public static String pubsub(KafkaServer kafka) {
         return component(PUBSUB, "pubsub.kafka", "v1", field("brokers", kafka.address()), field("authType", "none"));
     }

@@ -1,0 +1,102 @@
+package dev.inlay.benchmarks.growth;
+
+import dev.inlay.benchmarks.rig.Rig;
+import dev.inlay.benchmarks.rig.Settings;
+import dev.inlay.benchmarks.table.Contender;
+import dev.inlay.benchmarks.table.Figure;
+import dev.inlay.benchmarks.table.Row;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Compares the sidecars at two sizes of each work. A time per item that rises with the size shows a cost that is not linear. */
+public final class GrowthBenchmark {
+
+    private static final String TIME = "µs each";
+    private static final Label MEMORY = new Label("", "MiB");
+
+    private static final List<Scenario> SCENARIOS = List.of(
+            new Scenario(Connections::new, 1000, new Label("%s connections, two reads on each", TIME), MEMORY),
+            new Scenario(
+                    IdleActors::new,
+                    5000,
+                    new Label("%s actors, first call", TIME),
+                    MEMORY,
+                    new Label("calls of a fifth as many while the host of %s idle actors leaves", TIME)),
+            new Scenario(
+                    Reminders::new,
+                    1000,
+                    new Label("%s reminders, created", TIME),
+                    new Label("%s reminders, due at once", TIME),
+                    MEMORY),
+            new Scenario(Subscriptions::new, 100, new Label("%s subscriptions on Redis, first event", TIME), MEMORY),
+            new Scenario(Backlog::new, 3000, new Label("backlog of %s events on Redis", TIME), MEMORY),
+            new Scenario(
+                    BulkRequests::new,
+                    1000,
+                    new Label("bulk save of %s keys on Redis", TIME),
+                    new Label("bulk get of %s keys on Redis", TIME),
+                    new Label("bulk publish of %s events on Redis", TIME),
+                    MEMORY));
+
+    private GrowthBenchmark() {}
+
+    /** @param work has {@code %s} for the two sizes */
+    private record Label(String work, String unit) {}
+
+    private interface Start {
+        Trial start(Rig rig, Path sidecar) throws IOException;
+    }
+
+    private record Scenario(Start programs, int usualSize, List<Label> labels) {
+
+        Scenario(Start programs, int usualSize, Label... labels) {
+            this(programs, usualSize, List.of(labels));
+        }
+
+        String work(Label label) {
+            return label.work().formatted(String.format(Locale.ROOT, "%,d → %,d", usualSize, 10 * usualSize));
+        }
+
+        List<Figure> measure(Settings settings, Path sidecar) throws IOException {
+            try (Rig rig = new Rig(settings)) {
+                Trial trial = programs.start(rig, sidecar);
+                // Without a warm-up, the JIT compiler would slow the usual size and hide growth.
+                trial.run(usualSize);
+                List<Double> usual = trial.run(usualSize);
+                List<Double> tenfold = trial.run(10 * usualSize);
+                return IntStream.range(0, labels.size())
+                        .mapToObj(row -> Figure.growth(usual.get(row), tenfold.get(row)))
+                        .toList();
+            }
+        }
+    }
+
+    public static void run(Rig rig, Consumer<Row> rows) throws IOException {
+        Settings settings = rig.settings();
+        for (Scenario scenario : SCENARIOS) {
+            String[] works = scenario.labels().stream().map(scenario::work).toArray(String[]::new);
+            if (!settings.includes(works) || settings.sidecars().isEmpty()) {
+                continue;
+            }
+            Map<Contender, List<Figure>> figures = new EnumMap<>(Contender.class);
+            for (Map.Entry<Contender, Path> program : settings.sidecars().entrySet()) {
+                figures.put(program.getKey(), scenario.measure(settings, program.getValue()));
+            }
+            for (int row = 0; row < works.length; row++) {
+                rows.accept(new Row(works[row], scenario.labels().get(row).unit(), figuresOf(row, figures)));
+            }
+        }
+    }
+
+    private static Map<Contender, Figure> figuresOf(int row, Map<Contender, List<Figure>> figures) {
+        return figures.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
+                .get(row)));
+    }
+}

@@ -31,6 +31,9 @@ final class ActiveActor {
     private @Nullable Limiter triggerOrder;
     private volatile CallQueue.@Nullable Call hold;
     private volatile boolean isRevoked;
+    private boolean isDrained;
+    private boolean isAwaited;
+    private boolean isEndClaimed;
 
     /** @param now a monotonic time in nanoseconds */
     ActiveActor(ActorKey key, HostedType type, long now) {
@@ -104,6 +107,25 @@ final class ActiveActor {
 
     boolean isEnding() {
         return isEnding.get();
+    }
+
+    /** The last call of an ending actor is over. Returns whether a new call waits for its end. */
+    synchronized boolean drained() {
+        isDrained = true;
+        return isAwaited;
+    }
+
+    /** A new call waits for the end. Returns whether the last call is over. */
+    synchronized boolean awaited() {
+        isAwaited = true;
+        return isDrained;
+    }
+
+    /** Whether the caller has to tell the application of the end. True for one caller only. */
+    synchronized boolean claimEnd() {
+        boolean isFirst = !isEndClaimed;
+        isEndClaimed = true;
+        return isFirst;
     }
 
     /** Adds a running turn. Returns why it must not run; null if it may. */

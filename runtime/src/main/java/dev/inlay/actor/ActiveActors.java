@@ -9,6 +9,7 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 
 /**
@@ -125,13 +127,14 @@ final class ActiveActors {
             HostedType current = types.apply(key.type());
             if (current != null && current.host() != actor.host()) {
                 // The application has connected again, and does not know the actor.
-                return movedAfter(deactivate(actor));
+                beginDeactivation(List.of(actor), ending -> {}, ActiveActors::drainTimeout);
+                return movedAfterEnd(actor);
             }
             CallQueue.Call place;
             try {
                 place = actor.calls().enter(call.chain(), call.isReadOnly());
             } catch (CallQueue.ClosedException e) {
-                return movedAfter(actor.end());
+                return movedAfterEnd(actor);
             }
             if (!isHere.getAsBoolean()) {
                 place.end();
@@ -162,8 +165,12 @@ final class ActiveActors {
         return null;
     }
 
-    private <T> Mono<T> movedAfter(Mono<Void> deactivation) {
-        return Handoff.fromCaller(deactivation, time.detachedScheduler()).then(Mono.error(ActorMovedException::new));
+    /** An actor that a call waits for does not queue behind the others that are deactivated, which can be many. */
+    private <T> Mono<T> movedAfterEnd(ActiveActor actor) {
+        if (actor.awaited()) {
+            endOnce(actor).subscribe();
+        }
+        return Handoff.fromCaller(actor.end(), time.detachedScheduler()).then(Mono.error(ActorMovedException::new));
     }
 
     /** The turn is given on the thread of the previous caller. */
@@ -268,6 +275,9 @@ final class ActiveActors {
         long next = NEVER;
         List<ActiveActor> idle = new ArrayList<>();
         for (ActiveActor actor : actors.values()) {
+            if (actor.isEnding()) {
+                continue;
+            }
             long remaining = actor.idleIn(now);
             if (remaining <= 0 && actor.calls().closeIfUnused()) {
                 idle.add(actor);
@@ -283,7 +293,7 @@ final class ActiveActors {
         if (next != NEVER) {
             checkIdleIn(next);
         }
-        deactivate(idle, actor -> {}).subscribe();
+        beginDeactivation(idle, actor -> {}, ActiveActors::drainTimeout);
     }
 
     /** Deactivates all actors as if they were idle, and for some rounds those that this activates. Never fails. */
@@ -333,9 +343,7 @@ final class ActiveActors {
     private Mono<Void> deactivateMoved(List<ActiveActor> moved) {
         Mono<Void> end =
                 deactivate(moved, actor -> listener.actorMoved(actor.key().type()));
-        Mono<Void> callsEnd = Flux.fromIterable(moved)
-                .flatMap(actor -> actor.calls().close(), Integer.MAX_VALUE)
-                .then();
+        Mono<Void> callsEnd = forAll(moved, actor -> actor.calls().close());
         Mono<Void> timeout = Mono.when(callsEnd, Mono.delay(MOVE_TIMEOUT, time.scheduler()))
                 .doOnSuccess(
                         late -> LOG.warn(
@@ -358,39 +366,52 @@ final class ActiveActors {
      * @param onBegin is called for each actor that is not being deactivated already
      */
     private Mono<Void> deactivate(List<ActiveActor> ending, Consumer<ActiveActor> onBegin) {
-        return deactivate(ending, onBegin, actor -> actor.settings().drainTimeout());
+        beginDeactivation(ending, onBegin, ActiveActors::drainTimeout);
+        return forAll(ending, ActiveActor::end);
+    }
+
+    private static Duration drainTimeout(ActiveActor actor) {
+        return actor.settings().drainTimeout();
     }
 
     /** Deactivates each actor when its calls in progress have ended. They have this time in place of the drain timeout. */
     void deactivateAll(Duration timeout) {
-        var unused = deactivate(List.copyOf(actors.values()), ending -> {}, actor -> timeout);
+        beginDeactivation(List.copyOf(actors.values()), ending -> {}, actor -> timeout);
     }
 
     /** Completes when the calls have ended that run or wait now. Later calls are still made. Never fails. */
     Mono<Void> callsEnded() {
-        return Flux.defer(() -> Flux.fromIterable(List.copyOf(actors.keySet())))
-                .flatMap(
-                        key -> call(key, Call.TRIGGER, () -> true, actor -> Mono.empty())
-                                .onErrorComplete(),
-                        Integer.MAX_VALUE)
-                .then();
+        return forAll(actors.keySet(), key -> call(key, Call.TRIGGER, () -> true, actor -> Mono.<Void>empty())
+                .onErrorComplete());
     }
 
-    private Mono<Void> deactivate(
+    private void beginDeactivation(
             List<ActiveActor> ending, Consumer<ActiveActor> onBegin, Function<ActiveActor, Duration> drainTimeout) {
-        Flux.fromIterable(ending)
-                .filter(ActiveActor::beginDeactivation)
-                .doOnNext(onBegin)
-                .flatMap(actor -> endCalls(actor, drainTimeout.apply(actor)).thenReturn(actor), Integer.MAX_VALUE)
-                .flatMap(this::end, MAX_DEACTIVATIONS)
-                .subscribe();
-        return awaitEnd(ending);
+        Flux<ActiveActor> drained = Flux.create(sink -> forAll(
+                        ending,
+                        actor -> Mono.defer(() -> {
+                            if (!actor.beginDeactivation()) {
+                                return Mono.empty();
+                            }
+                            onBegin.accept(actor);
+                            return endCalls(actor, drainTimeout.apply(actor))
+                                    .doOnSuccess(ended -> endOrQueue(actor, sink));
+                        }))
+                .subscribe(null, sink::error, sink::complete));
+        drained.flatMap(this::endOnce, MAX_DEACTIVATIONS).subscribe();
     }
 
-    private static Mono<Void> awaitEnd(List<ActiveActor> ending) {
-        return Flux.fromIterable(ending)
-                .flatMap(ActiveActor::end, Integer.MAX_VALUE)
-                .then();
+    private void endOrQueue(ActiveActor actor, FluxSink<ActiveActor> queue) {
+        if (actor.drained()) {
+            endOnce(actor).subscribe();
+        } else {
+            queue.next(actor);
+        }
+    }
+
+    /** Subscribes for all items at once. A {@code flatMap} would go through all that remain whenever one of them ends. */
+    private static <T> Mono<Void> forAll(Collection<T> items, Function<T, Mono<Void>> work) {
+        return Mono.defer(() -> Mono.when(items.stream().map(work).toList()));
     }
 
     private Mono<Void> endCalls(ActiveActor actor, Duration drainTimeout) {
@@ -406,7 +427,10 @@ final class ActiveActors {
                 time.scheduler());
     }
 
-    private Mono<Void> end(ActiveActor actor) {
+    private Mono<Void> endOnce(ActiveActor actor) {
+        if (!actor.claimEnd()) {
+            return Mono.empty();
+        }
         // This is the thread of the last caller, or of one whose call has failed.
         return Handoff.leaveThread(time.detachedScheduler())
                 .then(time.track(
@@ -428,8 +452,7 @@ final class ActiveActors {
 
     /** Completes when the actors that are being deactivated have ended, however long that takes. Never fails. */
     Mono<Void> ended() {
-        return Mono.defer(() ->
-                awaitEnd(actors.values().stream().filter(ActiveActor::isEnding).toList()));
+        return forAll(actors.values(), actor -> actor.isEnding() ? actor.end() : Mono.empty());
     }
 
     /** Stops the check for idle actors, and the turns that are left. */

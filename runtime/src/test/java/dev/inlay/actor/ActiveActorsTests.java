@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -251,6 +253,32 @@ class ActiveActorsTests {
         clock.advanceTimeBy(Duration.ofMinutes(62));
         assertThat(events).hasSize(5000);
         assertThat(working.maxWorking).isBetween(2, 500);
+    }
+
+    @Test
+    void aLongCallDoesNotDelayTheDeactivationOfOtherActors() {
+        ActiveActors actors = manyActors(new Host());
+        call(actors, "call", Mono.never());
+        actors.deactivateMoved(key -> true).subscribe();
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        assertThat(actors.keys()).containsExactly(ACTOR);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCallDoesNotWaitForTheDeactivationOfOtherActors(boolean isFirstCallRunning) {
+        ActiveActors actors = manyActors(new WorkingHost(Duration.ofSeconds(1)));
+        // An actor whose call ends late is the last in the queue.
+        call(actors, "first", Mono.delay(Duration.ofMillis(100), clock).thenReturn("result"));
+        actors.deactivateMoved(key -> true).subscribe();
+        clock.advanceTimeBy(Duration.ofMillis(isFirstCallRunning ? 50 : 150));
+
+        call(actors, "second", Mono.empty());
+        clock.advanceTimeBy(Duration.ofMillis(1100));
+        assertThat(events).contains("second ActorMovedException");
+
+        clock.advanceTimeBy(Duration.ofMinutes(1));
+        assertThat(events).filteredOn("deactivated"::equals).hasSize(5001);
     }
 
     @Test

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -55,6 +56,15 @@ final class RedisStateStore implements StateStore {
     private static final byte[] DATA = "data".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] VERSION = "version".getBytes(StandardCharsets.US_ASCII);
     private static final ProtocolKeyword JSON_GET = new Keyword("JSON.GET");
+
+    /**
+     * A bulk operation sends its next page when the last one is answered: the timeout of a command includes its wait in the queue,
+     * and other calls share the connection.
+     */
+    static final int PAGE_COMMANDS = 500;
+
+    /** A page of writes ends with the one that reaches this size. */
+    static final int PAGE_BYTES = 4 << 20;
 
     private final ComponentContext context;
     private final RedisConnectionSettings settings;
@@ -160,15 +170,19 @@ final class RedisStateStore implements StateStore {
             if (requests.stream().anyMatch(request -> isDocument(open, request.metadata()))) {
                 return StateStore.super.bulkGet(requests, parallelism);
             }
-            List<AsyncCommand<String, byte[], List<byte[]>>> commands =
-                    requests.stream().map(RedisStateStore::readOf).toList();
-            open.link().dispatch(commands);
-            return Flux.range(0, commands.size()).concatMap(i -> {
-                StoreGet request = requests.get(i);
-                return interpret(request, open.link(), Mono.fromFuture(commands.get(i)))
-                        .map(value -> StoreGetResult.found(request.key(), value))
-                        .onErrorResume(error -> Mono.just(StoreGetResult.failed(request.key(), error)));
-            });
+            return Flux.fromIterable(requests).buffer(PAGE_COMMANDS).concatMap(page -> readPage(open.link(), page), 1);
+        });
+    }
+
+    private Flux<StoreGetResult> readPage(RedisConnection link, List<StoreGet> requests) {
+        List<AsyncCommand<String, byte[], List<byte[]>>> commands =
+                requests.stream().map(RedisStateStore::readOf).toList();
+        link.dispatch(commands);
+        return Flux.range(0, commands.size()).concatMap(i -> {
+            StoreGet request = requests.get(i);
+            return interpret(request, link, Mono.fromFuture(commands.get(i)))
+                    .map(value -> StoreGetResult.found(request.key(), value))
+                    .onErrorResume(error -> Mono.just(StoreGetResult.failed(request.key(), error)));
         });
     }
 
@@ -369,14 +383,33 @@ final class RedisStateStore implements StateStore {
             }
             boolean strong = operations.stream().anyMatch(RedisStateStore::isStrong);
             Map<String, Throwable> failed = new ConcurrentHashMap<>();
-            return execute(open, operations, strong, StateError.SAVE, link -> bulk(open, link, operations, failed))
+            return execute(open, operations, strong, StateError.SAVE, link -> Flux.fromIterable(pages(operations))
+                            .concatMap(page -> writePage(open, link, page, failed), 1)
+                            .then())
                     .then(Mono.defer(
                             () -> failed.isEmpty() ? Mono.empty() : Mono.error(new BulkStateException(failed))));
         });
     }
 
+    private static List<List<StoreOperation>> pages(List<StoreOperation> operations) {
+        List<List<StoreOperation>> pages = new ArrayList<>();
+        List<StoreOperation> page = new ArrayList<>();
+        long bytes = 0;
+        for (StoreOperation operation : operations) {
+            if (page.size() == PAGE_COMMANDS || bytes >= PAGE_BYTES) {
+                pages.add(page);
+                page = new ArrayList<>();
+                bytes = 0;
+            }
+            page.add(operation);
+            bytes += sizeOf(operation);
+        }
+        pages.add(page);
+        return pages;
+    }
+
     /** Sends all operations at once, each as its own script call. */
-    private Mono<Void> bulk(
+    private Mono<Void> writePage(
             Opened open, RedisConnection link, List<StoreOperation> operations, Map<String, Throwable> failed) {
         List<PlannedTransaction> writes = new ArrayList<>(operations.size());
         for (StoreOperation operation : operations) {
@@ -389,16 +422,12 @@ final class RedisStateStore implements StateStore {
         List<AsyncCommand<String, byte[], Long>> calls =
                 writes.stream().map(LuaScript::call).toList();
         link.dispatch(calls);
-        return Flux.range(0, calls.size())
-                .flatMap(
-                        i -> LuaScript.result(Mono.fromFuture(calls.get(i)), link, writes.get(i))
-                                .onErrorResume(error -> {
-                                    failed.put(
-                                            writes.get(i).writes().get(0).key(), failures.of(StateError.SAVE, error));
-                                    return Mono.empty();
-                                }),
-                        Math.max(1, calls.size()))
-                .then();
+        return Mono.when(IntStream.range(0, calls.size())
+                .mapToObj(i -> LuaScript.result(Mono.fromFuture(calls.get(i)), link, writes.get(i))
+                        .doOnError(error ->
+                                failed.put(writes.get(i).writes().get(0).key(), failures.of(StateError.SAVE, error)))
+                        .onErrorComplete())
+                .toList());
     }
 
     private static boolean isStrong(StoreOperation operation) {

@@ -164,9 +164,10 @@ final class StreamConsumer {
             return Mono.just(messages);
         }
         gone.forEach(unfinished::remove);
+        Set<String> ids = Set.copyOf(gone);
         return group.acknowledge(gone)
                 .thenReturn(messages.stream()
-                        .filter(message -> !gone.contains(message.getId()))
+                        .filter(message -> !ids.contains(message.getId()))
                         .toList());
     }
 

@@ -84,12 +84,13 @@ final class StrongWrites {
                     .distinct()
                     .toList();
         }
-        Flux<Void> written = Flux.fromIterable(batch).flatMap(write -> write.execute(connection), batch.size());
+        Mono<Void> written =
+                Mono.when(batch.stream().map(write -> write.execute(connection)).toList());
         // In the same round trip as the writes, so that a server without replicas needs no second one.
         Flux<Integer> counted = Flux.fromIterable(shards.values()).flatMap(shard -> shard.replicas.onErrorComplete());
         return Mono.when(written, counted)
-                .thenMany(Flux.fromIterable(batch).flatMap(Write::confirm, batch.size()))
-                .then();
+                .then(Mono.defer(
+                        () -> Mono.when(batch.stream().map(Write::confirm).toList())));
     }
 
     /** Like a replica that is late, a server that denies {@code WAIT} does not fail the write. */
@@ -149,11 +150,11 @@ final class StrongWrites {
         Mono<Void> confirm() {
             return failure != null
                     ? Mono.empty()
-                    : Flux.fromIterable(shards)
-                            .flatMapDelayError(shard -> shard.confirmed, Math.max(1, shards.size()), 1)
+                    : Mono.whenDelayError(shards.stream()
+                                    .map(shard -> shard.confirmed)
+                                    .toList())
                             .doOnError(error -> failure = unconfirmed.apply(error))
-                            .onErrorComplete()
-                            .then();
+                            .onErrorComplete();
         }
 
         Mono<Void> result() {

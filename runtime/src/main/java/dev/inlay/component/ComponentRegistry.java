@@ -139,9 +139,9 @@ public final class ComponentRegistry implements ComponentLookup {
                     startReplacement(component, onFailure);
                 }
             };
-            return Flux.fromIterable(changes)
-                    .flatMap(change -> change.apply(starter), Math.max(1, changes.size()))
-                    .then();
+            return Mono.when(changes.stream()
+                    .map(change -> Mono.defer(() -> change.apply(starter)))
+                    .toList());
         });
     }
 

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -328,8 +327,7 @@ final class GroupReader implements EventSource<GroupReader.Item> {
 
     /** Lets other members have the messages that are not done. */
     private Mono<Void> release() {
-        return Flux.fromIterable(held)
-                .flatMap(progress -> settle(progress, Duration.ZERO), Integer.MAX_VALUE)
-                .then();
+        return Mono.defer(() -> Mono.when(
+                held.stream().map(progress -> settle(progress, Duration.ZERO)).toList()));
     }
 }

@@ -14,23 +14,13 @@ import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.state.ActorStore;
-import dev.inlay.state.Concurrency;
-import dev.inlay.state.EtagMismatchException;
-import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
-import dev.inlay.state.StoreDelete;
-import dev.inlay.state.StoreGet;
-import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,59 +138,6 @@ class StateJobStorageTests {
         storage.save(stored(JobTarget.APPLICATION, "job")).block();
         storage.delete(new JobKey(JobTarget.APPLICATION, "job")).block();
         assertThat(load(storage)).isEmpty();
-    }
-
-    /** A store with ETags. */
-    private static final class MemoryStore implements StateStore {
-
-        private final Map<String, StoredValue> values = new TreeMap<>();
-        private boolean listsKeys = true;
-        private int writes;
-
-        @Override
-        public Set<StateFeature> features() {
-            return listsKeys ? Set.of(StateFeature.ETAG, StateFeature.KEYS_LIKE) : Set.of(StateFeature.ETAG);
-        }
-
-        @Override
-        public Mono<StoredValue> get(StoreGet request) {
-            return Mono.fromSupplier(() -> value(request.key()));
-        }
-
-        private synchronized @Nullable StoredValue value(String key) {
-            return values.get(key);
-        }
-
-        @Override
-        public Mono<Void> set(StoreSet request) {
-            return Mono.fromRunnable(() -> write(request));
-        }
-
-        private synchronized void write(StoreSet request) {
-            StoredValue present = values.get(request.key());
-            boolean isConditional = request.concurrency() == Concurrency.FIRST_WRITE;
-            if (isConditional && !Objects.equals(request.etag(), present == null ? null : present.etag())) {
-                throw new EtagMismatchException(request.key(), request.etag(), null);
-            }
-            values.put(request.key(), new StoredValue(request.value(), Integer.toString(++writes)));
-        }
-
-        @Override
-        public Mono<Void> delete(StoreDelete request) {
-            return Mono.fromRunnable(() -> remove(request.key()));
-        }
-
-        private synchronized void remove(String key) {
-            values.remove(key);
-        }
-
-        @Override
-        public Flux<String> keysLike(String pattern) {
-            String prefix = pattern.substring(0, pattern.length() - 1).replaceAll("\\\\(.)", "$1");
-            return Flux.defer(() -> Flux.fromIterable(values.keySet().stream()
-                    .filter(key -> key.startsWith(prefix))
-                    .toList()));
-        }
     }
 
     /** Finds one store under any name. */

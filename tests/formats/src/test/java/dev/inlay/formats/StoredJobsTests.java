@@ -36,6 +36,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -158,8 +159,8 @@ class StoredJobsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {REPORT_KEY, "shop||dapr.internal.jobs-index||39"})
-    void aNewerJobOrIndexIsRefusedAndNeitherReplacedNorDeleted(String key) throws Exception {
+    @CsvSource({REPORT_KEY + ", 1", "shop||dapr.internal.jobs-index||39, 2"})
+    void aNewerJobOrIndexIsRefusedAndNeitherReplacedNorDeleted(String key, int supported) throws Exception {
         try (LoadedStore store = new LoadedStore(REDIS, folder, NOTHING_DUE)) {
             store.replace(key, "{\"version\":99,\"name\":[]}");
             String etag = store.get(REPORT_KEY).etag();
@@ -167,7 +168,7 @@ class StoredJobsTests {
 
             for (Mono<?> call : List.of(jobs.get("report"), jobs.schedule(REPORT, true), jobs.delete("report"))) {
                 assertThatThrownBy(() -> call.block(LIMIT))
-                        .hasMessageContainingAll(key, "format version 99", "up to 1", "cure:");
+                        .hasMessageContainingAll(key, "format version 99", "up to " + supported, "cure:");
             }
 
             assertThat(store.text(key)).isEqualTo("{\"version\":99,\"name\":[]}");

@@ -43,7 +43,10 @@ final class SqliteBroker implements MessageBroker {
     private final Settings settings;
     private final JsonCodec json;
     private final TimeSource time;
-    private final Sinks.Many<Boolean> published = Sinks.many().multicast().directBestEffort();
+
+    /** The topic of each message that this process publishes. */
+    private final Sinks.Many<String> published = Sinks.many().multicast().directBestEffort();
+
     private final Sinks.Empty<Void> closed = Sinks.empty();
 
     /**
@@ -113,12 +116,12 @@ final class SqliteBroker implements MessageBroker {
                                 now,
                                 limit == null ? null : now + limit.toMillis());
                     })
-                    .doOnSuccess(done -> wakeSubscribers());
+                    .doOnSuccess(done -> wakeSubscribers(message.topic()));
         });
     }
 
-    private synchronized void wakeSubscribers() {
-        published.tryEmitNext(true);
+    private synchronized void wakeSubscribers(String topic) {
+        published.tryEmitNext(topic);
     }
 
     @Override
@@ -156,14 +159,14 @@ final class SqliteBroker implements MessageBroker {
             GroupMember member = new GroupMember(
                     transactions, settings, group, request, row -> handler.handle(message(group.topic(), row)), time);
             return createGroup(request.topic(), group.name())
-                    .then(member.run(Mono.firstWithSignal(request.stop(), closed.asMono()), change()));
+                    .then(member.run(Mono.firstWithSignal(request.stop(), closed.asMono()), change(group.topic())));
         });
     }
 
-    private Mono<Long> change() {
+    private Mono<Long> change(String topic) {
         return Mono.firstWithSignal(
                 Mono.delay(POLL_INTERVAL, time.scheduler()),
-                published.asFlux().next().thenReturn(0L));
+                published.asFlux().filter(topic::equals).next().thenReturn(0L));
     }
 
     private long now() {

@@ -11,6 +11,7 @@ import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** Several processes, each with a broker of its own on the same file. */
 class SqliteBrokerTests {
@@ -34,9 +36,13 @@ class SqliteBrokerTests {
     private final List<MessageBroker> brokers = new ArrayList<>();
 
     private MessageBroker broker() {
+        return broker(clock.time());
+    }
+
+    private MessageBroker broker(TimeSource time) {
         MessageBroker broker = TestManifest.of("pubsub.sqlite")
                 .with("connectionString", folder.resolve("events.db").toString())
-                .at(clock.time())
+                .at(time)
                 .create(MessageBroker.class);
         await(broker.init());
         brokers.add(broker);
@@ -81,6 +87,24 @@ class SqliteBrokerTests {
                             .toList());
         }
         assertThat(await(publisher.countWaiting("orders", ""))).isZero();
+    }
+
+    @Test
+    void aMessageWakesOnlyTheSubscribersOfItsTopic() {
+        // Time stands still, and a subscriber plans its next poll after each look at the table.
+        VirtualTimeScheduler timers = VirtualTimeScheduler.create();
+        MessageBroker broker = broker(TimeSource.of(timers));
+        Calls.nonBlocking(broker.subscribe(SubscribeRequest.of("invoices"), message -> Mono.empty()))
+                .subscribe();
+        await(broker.publish(message("first", Map.of())));
+        long before = timers.getScheduledTaskCount();
+
+        for (int i = 0; i < 20; i++) {
+            await(broker.publish(message("next", Map.of())));
+        }
+
+        // The subscription may still have been setting its first timers.
+        assertThat(timers.getScheduledTaskCount() - before).isLessThan(5);
     }
 
     @Test

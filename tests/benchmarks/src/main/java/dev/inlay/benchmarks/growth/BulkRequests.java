@@ -27,7 +27,7 @@ final class BulkRequests implements Trial {
     private static final Pattern FOUND = Pattern.compile("\"order\":");
 
     /** One request is too short to be measured. */
-    private static final int REQUESTS = 5;
+    private static final int REQUESTS = 3;
 
     private final Daprd sidecar;
     private final HttpApiClient api;

@@ -22,21 +22,21 @@ public final class GrowthBenchmark {
     private static final Label MEMORY = new Label("", "MiB");
 
     private static final List<Scenario> SCENARIOS = List.of(
-            new Scenario(Connections::new, 1000, new Label("%s connections, two reads on each", TIME), MEMORY),
+            new Scenario(Connections::new, 500, new Label("%s connections, two reads on each", TIME), MEMORY),
             new Scenario(
                     IdleActors::new,
-                    5000,
+                    2000,
                     new Label("%s actors, first call", TIME),
                     MEMORY,
                     new Label("calls of a fifth as many while the host of %s idle actors leaves", TIME)),
             new Scenario(
                     Reminders::new,
-                    1000,
+                    500,
                     new Label("%s reminders, created", TIME),
                     new Label("%s reminders, due at once", TIME),
                     MEMORY),
             new Scenario(Subscriptions::new, 100, new Label("%s subscriptions on Redis, first event", TIME), MEMORY),
-            new Scenario(Backlog::new, 3000, new Label("backlog of %s events on Redis", TIME), MEMORY),
+            new Scenario(Backlog::new, 2000, new Label("backlog of %s events on Redis", TIME), MEMORY),
             new Scenario(
                     BulkRequests::new,
                     1000,
@@ -67,8 +67,7 @@ public final class GrowthBenchmark {
         List<Figure> measure(Settings settings, Path sidecar) throws IOException {
             try (Rig rig = new Rig(settings)) {
                 Trial trial = programs.start(rig, sidecar);
-                // Without a warm-up, the JIT compiler would slow the usual size and hide growth.
-                trial.run(usualSize);
+                trial.warmUp(usualSize);
                 List<Double> usual = trial.run(usualSize);
                 List<Double> tenfold = trial.run(10 * usualSize);
                 return IntStream.range(0, labels.size())

@@ -33,6 +33,10 @@ final class IdleActors implements Trial {
         this.staying = hosts.start(List.of(BUSY), routes -> {});
     }
 
+    /** Each run starts a host, and warms it up. */
+    @Override
+    public void warmUp(int size) {}
+
     @Override
     public List<Double> run(int size) throws IOException {
         Arrivals deactivations = new Arrivals(size);

@@ -14,10 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import reactor.core.publisher.Mono;
 
-/**
- * Starts a sidecar whose application has many topics, and measures from its question for them until an event of each has arrived.
- * Subscriptions begin once in a process, so this cannot be warmed up.
- */
+/** Starts a sidecar whose application has many topics, and measures from its question for them until an event of each has arrived. */
 final class Subscriptions implements Trial {
 
     private final Rig rig;
@@ -27,6 +24,10 @@ final class Subscriptions implements Trial {
         this.rig = rig;
         this.program = program;
     }
+
+    /** Subscriptions begin once in a process, so each run is cold. */
+    @Override
+    public void warmUp(int size) {}
 
     @Override
     public List<Double> run(int size) throws IOException {

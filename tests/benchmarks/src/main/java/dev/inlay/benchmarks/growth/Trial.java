@@ -8,4 +8,9 @@ interface Trial {
 
     /** Does the work and returns a figure for each row. Fails if a part of the work was not done. */
     List<Double> run(int size) throws IOException;
+
+    /** Without a warm-up, the JIT compiler would slow the usual size and hide growth. */
+    default void warmUp(int size) throws IOException {
+        run(size);
+    }
 }

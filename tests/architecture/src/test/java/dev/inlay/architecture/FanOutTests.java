@@ -42,7 +42,7 @@ class FanOutTests {
     private static List<Path> sources(String module) throws IOException {
         Path folder = ROOT.resolve(module);
         List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules = Stream.concat(Stream.of(folder), Files.list(folder))) {
+        try (Stream<Path> modules = Files.walk(folder, 1)) {
             for (Path root : modules.map(each -> each.resolve("src/main/java"))
                     .filter(Files::isDirectory)
                     .toList()) {

@@ -324,15 +324,21 @@ final class Actors implements RawActorClient {
             return c < 0x20 || c == 0x7f || FORBIDDEN.indexOf(c) >= 0 || Character.getType(c) == Character.SURROGATE;
         }
 
+        private static boolean hasForbidden(String name) {
+            for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+                if (isForbidden(name.codePointAt(i))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
         /** Names become parts of paths. */
         static void check(String what, @Nullable String name) {
             if (name == null) {
                 throw InlayException.of(CommonError.BAD_REQUEST, "invalid " + what + ": null (expected: text)");
             }
-            boolean isValid = !name.isEmpty()
-                    && !name.equals(".")
-                    && !name.equals("..")
-                    && name.codePoints().noneMatch(ActorNames::isForbidden);
+            boolean isValid = !name.isEmpty() && !name.equals(".") && !name.equals("..") && !hasForbidden(name);
             if (!isValid) {
                 throw InlayException.of(
                         CommonError.BAD_REQUEST,

@@ -3,7 +3,6 @@ package dev.inlay.app;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.PercentEncoding;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -23,10 +22,16 @@ public final class CallbackPaths {
      * @param rest what follows the id, not encoded: empty, or segments that each begin with a slash
      */
     public static String actor(String type, String id, String rest) {
-        return ACTORS + PercentEncoding.encodeSegment(type) + "/" + PercentEncoding.encodeSegment(id)
-                + Arrays.stream(rest.split("/", -1))
-                        .map(PercentEncoding::encodeSegment)
-                        .collect(Collectors.joining("/"));
+        StringBuilder path = new StringBuilder(ACTORS)
+                .append(PercentEncoding.encodeSegment(type))
+                .append('/')
+                .append(PercentEncoding.encodeSegment(id));
+        String separator = "";
+        for (String segment : rest.split("/", -1)) {
+            path.append(separator).append(PercentEncoding.encodeSegment(segment));
+            separator = "/";
+        }
+        return path.toString();
     }
 
     /** The encoded path of a job. */

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageHeaders {
 
-    private static final MessageHeaders EMPTY = new MessageHeaders(new String[0], new int[0], List.of());
+    private static final MessageHeaders EMPTY = new MessageHeaders(new String[0], new int[0], lists(0));
 
     private final String[] names;
     private final int[] hashes;
-    private final List<List<String>> values;
+    private final List<String>[] values;
 
-    private MessageHeaders(String[] names, int[] hashes, List<List<String>> values) {
+    private MessageHeaders(String[] names, int[] hashes, List<String>[] values) {
         this.names = names;
         this.hashes = hashes;
         this.values = values;
@@ -44,13 +44,13 @@ public final class MessageHeaders {
     /** The first value of a header; null if it is absent. */
     public @Nullable String first(String name) {
         int index = indexOf(names, hashes, names.length, name, hash(name));
-        return index < 0 ? null : values.get(index).get(0);
+        return index < 0 ? null : values[index].get(0);
     }
 
     /** All values of a header; empty if it is absent. */
     public List<String> all(String name) {
         int index = indexOf(names, hashes, names.length, name, hash(name));
-        return index < 0 ? List.of() : values.get(index);
+        return index < 0 ? List.of() : values[index];
     }
 
     public boolean contains(String name) {
@@ -60,13 +60,24 @@ public final class MessageHeaders {
     /** Calls the action for every header, with the name as it was first written. */
     public void forEach(BiConsumer<String, List<String>> action) {
         for (int i = 0; i < names.length; i++) {
-            action.accept(names[i], values.get(i));
+            action.accept(names[i], values[i]);
         }
     }
 
     /** A builder that contains these headers. */
     public Builder toBuilder() {
         return new Builder(this);
+    }
+
+    @SuppressWarnings("unchecked") // Java has no generic arrays.
+    private static List<String>[] lists(int size) {
+        return (List<String>[]) new List<?>[size];
+    }
+
+    /** {@link Arrays#copyOf} creates such arrays by reflection, which only the C2 compiler makes fast. */
+    private static <T> T[] copy(T[] from, int size, T[] to) {
+        System.arraycopy(from, 0, to, 0, size);
+        return to;
     }
 
     private static int indexOf(String[] names, int[] hashes, int size, String name, int hash) {
@@ -100,7 +111,7 @@ public final class MessageHeaders {
         }
         for (int i = 0; i < names.length; i++) {
             int index = indexOf(headers.names, headers.hashes, names.length, names[i], hashes[i]);
-            if (index < 0 || !values.get(i).equals(headers.values.get(index))) {
+            if (index < 0 || !values[i].equals(headers.values[index])) {
                 return false;
             }
         }
@@ -111,7 +122,7 @@ public final class MessageHeaders {
     public int hashCode() {
         int hash = 0;
         for (int i = 0; i < names.length; i++) {
-            hash += hashes[i] ^ values.get(i).hashCode();
+            hash += hashes[i] ^ values[i].hashCode();
         }
         return hash;
     }
@@ -129,22 +140,21 @@ public final class MessageHeaders {
 
         private String[] names;
         private int[] hashes;
-        private final List<List<String>> values;
+        private List<String>[] values;
         private int size;
 
         private Builder() {
             names = new String[USUAL_SIZE];
             hashes = new int[USUAL_SIZE];
-            values = new ArrayList<>(USUAL_SIZE);
+            values = lists(USUAL_SIZE);
         }
 
         private Builder(MessageHeaders start) {
             size = start.names.length;
             int room = Math.max(USUAL_SIZE, size + 4);
-            names = Arrays.copyOf(start.names, room);
+            names = copy(start.names, size, new String[room]);
             hashes = Arrays.copyOf(start.hashes, room);
-            values = new ArrayList<>(room);
-            values.addAll(start.values);
+            values = copy(start.values, size, lists(room));
         }
 
         /** Adds a value. */
@@ -154,9 +164,9 @@ public final class MessageHeaders {
             if (index < 0) {
                 append(name, hash, List.of(value));
             } else {
-                List<String> more = new ArrayList<>(values.get(index));
+                List<String> more = new ArrayList<>(values[index]);
                 more.add(value);
-                values.set(index, List.copyOf(more));
+                values[index] = List.copyOf(more);
             }
             return this;
         }
@@ -165,10 +175,11 @@ public final class MessageHeaders {
             if (size == names.length) {
                 names = Arrays.copyOf(names, size * 2);
                 hashes = Arrays.copyOf(hashes, size * 2);
+                values = Arrays.copyOf(values, size * 2);
             }
             names[size] = name;
+            values[size] = all;
             hashes[size++] = hash;
-            values.add(all);
         }
 
         /** Replaces all values of a header. */
@@ -188,17 +199,20 @@ public final class MessageHeaders {
         private void remove(String name, int hash) {
             int index = indexOf(names, hashes, size, name, hash);
             if (index >= 0) {
-                values.remove(index);
                 size--;
                 System.arraycopy(names, index + 1, names, index, size - index);
                 System.arraycopy(hashes, index + 1, hashes, index, size - index);
+                System.arraycopy(values, index + 1, values, index, size - index);
             }
         }
 
         public MessageHeaders build() {
             return size == 0
                     ? EMPTY
-                    : new MessageHeaders(Arrays.copyOf(names, size), Arrays.copyOf(hashes, size), List.copyOf(values));
+                    : new MessageHeaders(
+                            copy(names, size, new String[size]),
+                            Arrays.copyOf(hashes, size),
+                            copy(values, size, lists(size)));
         }
     }
 }

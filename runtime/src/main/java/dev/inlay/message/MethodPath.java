@@ -31,9 +31,25 @@ public record MethodPath(String decoded, String encoded) {
      * @throws InvalidMethodException if it contains characters that are not allowed; the message names them
      */
     public static MethodPath of(String raw) {
+        if (isPlain(raw)) {
+            return new MethodPath(raw, raw);
+        }
         MethodPath path = normalize(raw);
         check(path.decoded, endOf(raw) == raw.length());
         return path;
+    }
+
+    /** Whether all that could be decoded, encoded, resolved or read in another way is absent, as in most paths. */
+    private static boolean isPlain(String path) {
+        for (int i = 0; i < path.length(); i++) {
+            char c = path.charAt(i);
+            boolean isWord =
+                    (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_';
+            if (!isWord && (c != '/' || i == 0)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static MethodPath normalize(String raw) {
@@ -74,6 +90,9 @@ public record MethodPath(String decoded, String encoded) {
      * and allow it only if all are allowed.
      */
     public Set<String> interpretations() {
+        if (decoded.equals(encoded) && isPlain(encoded)) {
+            return Set.of(decoded);
+        }
         Set<String> interpretations = decodings();
         if (encoded.indexOf('%') >= 0) {
             String once = resolve(withoutLeadingSlashes(toPeerFormat()));
@@ -235,6 +254,9 @@ public record MethodPath(String decoded, String encoded) {
     }
 
     static String encode(String path, boolean keepEncoded) {
+        if (isPlain(path)) {
+            return path;
+        }
         StringBuilder encoded = new StringBuilder(path.length() + 16);
         byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < bytes.length; i++) {

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Operations on components, with their own meters for each building block. Thread-safe. */
 final class ComponentMeters {
 
-    private final Map<ComponentObservation, Recorder> recorders = new ConcurrentHashMap<>();
+    /** By the name of the metric. */
+    private final Map<String, Recorder> recorders = new ConcurrentHashMap<>();
+
     private final Meters meters;
     private final String namespace;
 
@@ -81,8 +83,9 @@ final class ComponentMeters {
     /** @param outcome the values of the outcome labels */
     void record(
             ComponentObservation observation, String component, String operation, List<String> outcome, double millis) {
-        recorders
-                .computeIfAbsent(observation, first -> recorder(first.metric()))
+        ComponentObservation.Metric metric = observation.metric();
+        Recorder known = recorders.get(metric.name());
+        (known == null ? recorders.computeIfAbsent(metric.name(), first -> recorder(metric)) : known)
                 .record(component, operation, outcome, millis);
     }
 }

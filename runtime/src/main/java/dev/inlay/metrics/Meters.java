@@ -3,6 +3,8 @@ package dev.inlay.metrics;
 import dev.inlay.metrics.MetricSettings.Rewrite;
 import dev.inlay.telemetry.LabelValues;
 import dev.inlay.time.TimeSource;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -60,31 +62,27 @@ final class Meters {
 
     /** A counter. */
     final class Count {
-        private final Counter counter;
-        private final Labels labels;
+        private final Series<CounterDataPoint> series;
 
         private Count(Counter counter, Labels labels) {
-            this.counter = counter;
-            this.labels = labels;
+            this.series = new Series<>(MAX_SERIES, values -> counter.labelValues(labels.of(values)));
         }
 
         void increment(String... values) {
-            counter.labelValues(labels.of(values)).inc();
+            series.of(values).inc();
         }
     }
 
     /** A histogram. */
     final class Distribution {
-        private final Histogram histogram;
-        private final Labels labels;
+        private final Series<DistributionDataPoint> series;
 
         private Distribution(Histogram histogram, Labels labels) {
-            this.histogram = histogram;
-            this.labels = labels;
+            this.series = new Series<>(MAX_SERIES, values -> histogram.labelValues(labels.of(values)));
         }
 
         void record(double value, String... values) {
-            histogram.labelValues(labels.of(values)).observe(value);
+            series.of(values).observe(value);
         }
     }
 
@@ -115,6 +113,7 @@ final class Meters {
                 .name(name)
                 .help(help)
                 .labelNames(withAppId(labels))
+                .withoutExemplars()
                 .register(registry);
         return new Count(counter, new Labels(name, labels));
     }
@@ -150,6 +149,7 @@ final class Meters {
                 .classicOnly()
                 .classicUpperBounds(
                         bounds.stream().mapToDouble(Double::doubleValue).toArray())
+                .withoutExemplars()
                 .register(registry);
         return new Distribution(histogram, new Labels(name, labels));
     }
@@ -159,6 +159,7 @@ final class Meters {
                 .name(name)
                 .help(help)
                 .labelNames(withAppId(labels))
+                .withoutExemplars()
                 .register(registry);
         return new Value(gauge, new Labels(name, labels));
     }

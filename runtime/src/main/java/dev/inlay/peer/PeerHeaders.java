@@ -69,8 +69,13 @@ final class PeerHeaders {
     /** The announced length; -1 if it is missing or invalid. */
     static long contentLength(Map<String, ListStringValue> wire) {
         String text = first(wire, CONTENT_LENGTH);
-        if (text.isEmpty() || text.length() > 18 || !text.chars().allMatch(digit -> digit >= '0' && digit <= '9')) {
+        if (text.isEmpty() || text.length() > 18) {
             return -1;
+        }
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return -1;
+            }
         }
         return Long.parseLong(text);
     }

@@ -2,11 +2,11 @@ package dev.inlay.state;
 
 import dev.inlay.error.ErrorMessages;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 
 /**
@@ -16,14 +16,16 @@ import reactor.core.publisher.Mono;
  */
 final class ConditionalWriteTracker {
 
-    private final Set<String> conditional;
-    private final Set<String> uncertain = ConcurrentHashMap.newKeySet();
+    private final Set<String> conditional = new HashSet<>();
+    private final Set<String> uncertain;
 
     ConditionalWriteTracker(Collection<? extends StoreOperation> operations) {
-        this.conditional = operations.stream()
-                .filter(ConditionalWriteTracker::hasCondition)
-                .map(StoreOperation::key)
-                .collect(Collectors.toUnmodifiableSet());
+        for (StoreOperation operation : operations) {
+            if (hasCondition(operation)) {
+                conditional.add(operation.key());
+            }
+        }
+        this.uncertain = conditional.isEmpty() ? Set.of() : ConcurrentHashMap.newKeySet();
     }
 
     private static boolean hasCondition(StoreOperation operation) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Handles JSON as text, so that numbers keep all their digits. Strings, names and numbers can have any length. */
 @InternalApi
@@ -62,6 +63,9 @@ public final class JsonText {
     }
 
     private static byte[] first(byte[] document, boolean isOnly) {
+        if (CompactJson.endOfValue(document, 0) == document.length) {
+            return document.clone();
+        }
         try (JsonParser json = FACTORY.createParser(document)) {
             if (json.nextToken() == null) {
                 throw new IOException("it is empty");
@@ -83,6 +87,35 @@ public final class JsonText {
      * @throws CodecException if the document does not start with a valid object
      */
     public static Map<String, byte[]> fields(byte[] document) {
+        Map<String, byte[]> fields = compactFields(document);
+        return fields == null ? parsedFields(document) : fields;
+    }
+
+    /** Null unless the document is {@link CompactJson} with at least one field. */
+    private static @Nullable Map<String, byte[]> compactFields(byte[] document) {
+        Map<String, byte[]> fields = new LinkedHashMap<>();
+        int at = 0;
+        do {
+            int colon = CompactJson.is(document, at, at == 0 ? '{' : ',')
+                    ? CompactJson.endOfString(document, at + 1)
+                    : CompactJson.UNKNOWN;
+            int end = CompactJson.is(document, colon, ':')
+                    ? CompactJson.endOfValue(document, colon + 1)
+                    : CompactJson.UNKNOWN;
+            if (end == CompactJson.UNKNOWN) {
+                return null;
+            }
+            String name = new String(document, at + 2, colon - at - 3, StandardCharsets.UTF_8);
+            if (name.indexOf('\\') >= 0) {
+                return null;
+            }
+            fields.put(name, Arrays.copyOfRange(document, colon + 1, end));
+            at = end;
+        } while (!CompactJson.is(document, at, '}'));
+        return fields;
+    }
+
+    private static Map<String, byte[]> parsedFields(byte[] document) {
         Map<String, byte[]> fields = new LinkedHashMap<>();
         try (JsonParser json = FACTORY.createParser(document)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {

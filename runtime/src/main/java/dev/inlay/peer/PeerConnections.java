@@ -5,11 +5,11 @@ import dev.inlay.app.ConnectionFailureInterceptor;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
-import io.grpc.ConnectivityState;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverRegistry;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,11 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A cache of connections, one for each pair of address and application. They are opened on first use and closed when
+ * A cache of connections, for each pair of address and application. They are opened on first use and closed when
  * idle. Thread-safe.
  */
 final class PeerConnections {
 
+    private static final int MAX_LANES = 4;
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofMinutes(3);
@@ -60,8 +61,8 @@ final class PeerConnections {
         LoadBalancerRegistry.getDefaultRegistry();
     }
 
-    /** The connection to an address. It may not be established yet. */
-    ManagedChannel get(PeerAddress address, AppIdentity callee) {
+    /** The connections to an address. They may not be established yet. */
+    PeerLanes get(PeerAddress address, AppIdentity callee) {
         Key key = new Key(address, callee);
         Connection connection = connections.get(key);
         if (connection == null) {
@@ -69,14 +70,14 @@ final class PeerConnections {
             connection = connections.computeIfAbsent(key, this::open);
         }
         connection.lastUsed = time.nanoTime();
-        return connection.channel;
+        return connection.lanes;
     }
 
     /** Removes a failed connection. Its current calls can finish. */
     void drop(PeerAddress address, AppIdentity callee) {
         Connection connection = connections.remove(new Key(address, callee));
         if (connection != null) {
-            connection.channel.shutdown();
+            connection.lanes.close(ManagedChannel::shutdown);
         }
     }
 
@@ -91,7 +92,7 @@ final class PeerConnections {
                 .forEach(key -> {
                     Connection connection = connections.remove(key);
                     if (connection != null) {
-                        connection.channel.shutdownNow();
+                        connection.lanes.close(ManagedChannel::shutdownNow);
                     }
                 });
     }
@@ -100,18 +101,25 @@ final class PeerConnections {
     private void closeUnused() {
         connections.forEach((key, connection) -> {
             boolean unused = time.since(connection.lastUsed).compareTo(IDLE) > 0;
-            if (unused && connection.channel.getState(false) == ConnectivityState.IDLE) {
+            if (unused && connection.lanes.isIdle()) {
                 connections.remove(key, connection);
-                connection.channel.shutdown();
+                connection.lanes.close(ManagedChannel::shutdown);
             }
         });
     }
 
     private Connection open(Key key) {
+        int maxLanes =
+                Math.min(MAX_LANES, Math.min(loops.count(), Runtime.getRuntime().availableProcessors()));
+        return new Connection(new PeerLanes(maxLanes, () -> lane(key)), time.nanoTime());
+    }
+
+    private PeerLanes.Lane lane(Key key) {
+        EventLoop loop = loops.servers().next();
         PeerAddress address = key.address();
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(
                         address.host(), address.port(), credentials.forClient(key.callee()))
-                .eventLoopGroup(loops.clients())
+                .eventLoopGroup(loop)
                 .channelType(loops.clientChannel())
                 .directExecutor()
                 .disableRetry()
@@ -124,15 +132,16 @@ final class PeerConnections {
                 // Added last, so it receives the status after the interceptor above has changed it.
                 .intercept(new ConnectionFailureInterceptor(
                         address + " of " + key.callee().appId()));
-        return new Connection(CallTracingInterceptor.addTo(builder, calls, time).build(), time.nanoTime());
+        return new PeerLanes.Lane(
+                CallTracingInterceptor.addTo(builder, calls, time).build(), loop);
     }
 
     private static final class Connection {
-        private final ManagedChannel channel;
+        private final PeerLanes lanes;
         private volatile long lastUsed;
 
-        Connection(ManagedChannel channel, long lastUsed) {
-            this.channel = channel;
+        Connection(PeerLanes lanes, long lastUsed) {
+            this.lanes = lanes;
             this.lastUsed = lastUsed;
         }
     }

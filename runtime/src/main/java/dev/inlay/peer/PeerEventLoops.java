@@ -4,6 +4,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import java.util.stream.StreamSupport;
 import reactor.netty.resources.LoopResources;
 
 /**
@@ -18,6 +19,10 @@ record PeerEventLoops(LoopResources loops) {
 
     EventLoopGroup servers() {
         return loops.onServer(LoopResources.DEFAULT_NATIVE);
+    }
+
+    int count() {
+        return (int) StreamSupport.stream(servers().spliterator(), false).count();
     }
 
     EventLoopGroup clients() {

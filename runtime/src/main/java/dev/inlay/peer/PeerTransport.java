@@ -9,7 +9,6 @@ import dev.inlay.protocol.internals.v1.ServiceInvocationGrpc;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -75,9 +74,7 @@ public final class PeerTransport {
      */
     public Mono<InvokeResponse> call(PeerAddress address, AppIdentity callee, InvokeRequest request) {
         Mono<InvokeResponse> streaming = Mono.create(sink -> new StreamingCall(
-                        connections
-                                .get(address, callee)
-                                .newCall(ServiceInvocationGrpc.getCallLocalStreamMethod(), CallOptions.DEFAULT),
+                        connections.get(address, callee).newCall(ServiceInvocationGrpc.getCallLocalStreamMethod()),
                         request,
                         json,
                         sink)
@@ -85,13 +82,13 @@ public final class PeerTransport {
         return streaming.onErrorResume(
                 PeerException.class,
                 error -> error.isUnimplemented() && request.body().isReplayable()
-                        ? UnaryCall.of(connections.get(address, callee), request, json)
+                        ? UnaryCall.of(channel(address, callee), request, json)
                         : Mono.error(error));
     }
 
     /** The connection to an address, for calls of any service. It may not be established yet. */
     Channel channel(PeerAddress address, AppIdentity callee) {
-        return connections.get(address, callee);
+        return connections.get(address, callee).first();
     }
 
     /** Removes the connection to an application at an address; the next call opens a new one. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.netty.http.HttpProtocol;
+import reactor.netty.resources.LoopResources;
 
 /**
  * Creates connections to applications that run in their own process. A call passes, in this order: the filters of
@@ -50,6 +50,18 @@ public final class AppChannels {
             JsonCodec json,
             GrpcCallListener calls,
             TimeSource time) {
+        return connect(options, pipeline, maxBodySize, json, calls, null, time);
+    }
+
+    /** @param loops the event loops for HTTP/1.1, which the caller closes; null for those that Reactor Netty's clients share */
+    public static AppConnection connect(
+            AppOptions options,
+            MessageFilter pipeline,
+            int maxBodySize,
+            JsonCodec json,
+            GrpcCallListener calls,
+            @Nullable LoopResources loops,
+            TimeSource time) {
         if (options.port() <= 0) {
             throw new IllegalArgumentException(
                     "the port of the application is " + options.port() + " (expected: 1 to 65535)");
@@ -57,13 +69,14 @@ public final class AppChannels {
         AppPort port = new AppPort(options, time);
         return options.protocol().isGrpc()
                 ? grpc(options, maxBodySize, json, port, calls, time)
-                : http(options, pipeline, port, time);
+                : http(options, pipeline, port, loops, time);
     }
 
-    private static AppConnection http(AppOptions options, MessageFilter pipeline, AppPort port, TimeSource time) {
+    private static AppConnection http(
+            AppOptions options, MessageFilter pipeline, AppPort port, @Nullable LoopResources loops, TimeSource time) {
         URI address = address(options);
-        HttpAppChannel client = new HttpAppChannel(
-                () -> address, options.protocol() == AppOptions.Protocol.H2C ? HttpProtocol.H2C : HttpProtocol.HTTP11);
+        HttpAppChannel client =
+                new HttpAppChannel(() -> address, options.protocol() == AppOptions.Protocol.H2C, loops, time);
         AppOptions.HealthCheck check = options.health();
         AppHealth health = check == null
                 ? AppHealth.alwaysHealthy()

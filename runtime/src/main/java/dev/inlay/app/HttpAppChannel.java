@@ -5,12 +5,11 @@ import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
-import dev.inlay.message.HopByHopHeaders;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
-import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MethodPath;
+import dev.inlay.time.TimeSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -19,26 +18,22 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.netty.resolver.DefaultAddressResolverGroup;
-import io.netty.util.NetUtil;
+import java.io.EOFException;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
-import reactor.netty.http.Http11SslContextSpec;
-import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.client.PrematureCloseException;
-import reactor.netty.tcp.SslProvider.GenericSslContextSpec;
+import reactor.netty.resources.LoopResources;
 
 /**
  * Calls an application that listens on an HTTP port. Connections are pooled, bodies are streamed in both directions,
@@ -51,13 +46,10 @@ public final class HttpAppChannel implements AppChannel {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpAppChannel.class);
 
-    private static final String HOST = "host";
-
-    /** Prefix of the headers that Netty adds to HTTP/2 messages. */
-    private static final String NETTY_HTTP2_PREFIX = "x-http2-";
-
     /** Responses up to this size, in bytes, are buffered. */
     private static final int MAX_BUFFERED = 64 << 10;
+
+    private static final int MAX_CONNECTIONS = 1024;
 
     /**
      * Actors have a pool of their own, and a large one: a turn keeps its connection while it waits for the actors that it calls,
@@ -66,23 +58,8 @@ public final class HttpAppChannel implements AppChannel {
     private static final int MAX_ACTOR_CONNECTIONS = 8192;
 
     private final Supplier<URI> application;
-    private final Pool general;
-    private final Pool actors;
-
-    /** Connections to the application, with or without TLS. */
-    private record Pool(DeferredHttpClient plaintext, Mono<HttpClient> secure) {
-
-        static Pool of(DeferredHttpClient plaintext) {
-            return new Pool(
-                    plaintext,
-                    Mono.fromSupplier(() -> secureClient(plaintext.get().protocol(HttpProtocol.HTTP11)))
-                            .cache());
-        }
-
-        Mono<HttpClient> client(URI target) {
-            return "https".equals(target.getScheme()) ? secure : Mono.just(plaintext.get());
-        }
-    }
+    private final AppConnections general;
+    private final AppConnections actors;
 
     /**
      * Creates a channel to an application that speaks HTTP/1.1.
@@ -92,33 +69,21 @@ public final class HttpAppChannel implements AppChannel {
      *     does not leave the machine, and the application's certificate is issued for its public name.
      */
     public HttpAppChannel(Supplier<URI> application) {
-        this(application, HttpProtocol.HTTP11);
+        this(application, false, null, TimeSource.system());
     }
 
-    /** @param plaintext the protocol to use if the scheme is {@code http} */
-    HttpAppChannel(Supplier<URI> application, HttpProtocol plaintext) {
+    /**
+     * @param speaksHttp2 whether the application speaks HTTP/2 without TLS
+     * @param loops the event loops; null for those that Reactor Netty's clients share
+     */
+    HttpAppChannel(Supplier<URI> application, boolean speaksHttp2, @Nullable LoopResources loops, TimeSource time) {
         this.application = application;
-        UnaryOperator<HttpClient> settings = client -> withoutDns(withProtocol(client, plaintext), application.get());
-        this.general = Pool.of(new DeferredHttpClient("inlay-app", settings));
-        this.actors = Pool.of(new DeferredHttpClient("inlay-app-actors", MAX_ACTOR_CONNECTIONS, settings));
-    }
-
-    /** Setting the default, too, would load the classes and certificates for TLS. */
-    private static HttpClient withProtocol(HttpClient client, HttpProtocol protocol) {
-        return protocol == HttpProtocol.HTTP11 ? client : client.protocol(protocol);
-    }
-
-    /** Netty's DNS client has many classes, and an IP address needs none. */
-    private static HttpClient withoutDns(HttpClient client, URI application) {
-        return NetUtil.createByteArrayFromIpAddressString(application.getHost()) == null
-                ? client
-                : client.resolver(DefaultAddressResolverGroup.INSTANCE);
-    }
-
-    private static HttpClient secureClient(HttpClient client) {
-        GenericSslContextSpec<SslContextBuilder> trustAll =
-                Http11SslContextSpec.forClient().configure(HttpAppChannel::trustAnyCertificate);
-        return client.secure(tls -> tls.sslContext(trustAll));
+        this.general = speaksHttp2
+                ? new Http2Connections("inlay-app", MAX_CONNECTIONS, application)
+                : new Http1Connections(MAX_CONNECTIONS, loops, time);
+        this.actors = speaksHttp2
+                ? new Http2Connections("inlay-app-actors", MAX_ACTOR_CONNECTIONS, application)
+                : new Http1Connections(MAX_ACTOR_CONNECTIONS, loops, time);
     }
 
     static void trustAnyCertificate(SslContextBuilder context) {
@@ -133,8 +98,8 @@ public final class HttpAppChannel implements AppChannel {
                 throw InlayException.of(CommonError.BAD_REQUEST, "the verb CONNECT cannot be passed to an application");
             }
             URI target = application.get();
-            Mono<HttpClient> client = (CallbackPaths.isActor(request) ? actors : general).client(target);
-            return client.flatMap(selected -> exchange(selected, target, request))
+            return (CallbackPaths.isActor(request) ? actors : general)
+                    .exchange(target, request)
                     .flatMap(response -> bufferSmall(request, response))
                     .onErrorMap(error -> unreachable(request, target, error));
         });
@@ -146,13 +111,16 @@ public final class HttpAppChannel implements AppChannel {
      */
     private static Mono<InvokeResponse> bufferSmall(InvokeRequest request, InvokeResponse response) {
         long announced = response.body().length();
-        if (announced <= 0 || announced > MAX_BUFFERED || request.verb().equals("HEAD")) {
+        if (response.body().isReplayable()
+                || announced <= 0
+                || announced > MAX_BUFFERED
+                || request.verb().equals("HEAD")) {
             return Mono.just(response);
         }
         AtomicInteger received = new AtomicInteger();
         Flux<ByteBuffer> body = response.body().stream()
                 .doOnNext(piece -> received.addAndGet(piece.remaining()))
-                .onErrorResume(error -> error.getCause() instanceof PrematureCloseException, early -> {
+                .onErrorResume(HttpAppChannel::isEarlyEnd, early -> {
                     if (received.get() == 0) {
                         return Flux.error(early);
                     }
@@ -167,6 +135,10 @@ public final class HttpAppChannel implements AppChannel {
         return MessageBody.stream(body)
                 .toBytes(MAX_BUFFERED)
                 .map(bytes -> new InvokeResponse(response.status(), response.headers(), MessageBody.of(bytes)));
+    }
+
+    private static boolean isEarlyEnd(Throwable error) {
+        return error.getCause() instanceof EOFException || error.getCause() instanceof PrematureCloseException;
     }
 
     /**
@@ -199,7 +171,7 @@ public final class HttpAppChannel implements AppChannel {
      */
     public static Mono<InvokeResponse> exchange(HttpClient client, URI target, InvokeRequest request) {
         AtomicBoolean sent = new AtomicBoolean();
-        return client.headers(headers -> writeHeaders(request, headers))
+        return client.headers(headers -> HttpAppHeaders.write(request, headers))
                 .request(HttpMethod.valueOf(request.verb()))
                 .uri(target.getScheme() + "://" + target.getRawAuthority() + request.pathAndQuery())
                 .send((outgoing, outbound) -> {
@@ -227,7 +199,7 @@ public final class HttpAppChannel implements AppChannel {
 
     /** Closes the pooled connections. */
     public Mono<Void> close() {
-        return Mono.when(general.plaintext().close(), actors.plaintext().close());
+        return Mono.when(general.close(), actors.close());
     }
 
     private static InlayException unreachable(InvokeRequest request, URI target, Throwable error) {
@@ -242,33 +214,12 @@ public final class HttpAppChannel implements AppChannel {
         return body.stream().map(Unpooled::wrappedBuffer);
     }
 
-    private static void writeHeaders(InvokeRequest request, HttpHeaders headers) {
-        HttpAppHeaders.of(request.headers()).forEach((name, values) -> {
-            if (!name.equalsIgnoreCase(HOST)) {
-                headers.remove(name);
-                values.forEach(value -> headers.add(name, HttpAppHeaders.writable(value)));
-            }
-        });
-        long length = request.body().length();
-        if (length >= 0) {
-            headers.set(HttpHeaderNames.CONTENT_LENGTH, length);
-        }
-    }
-
     private static InvokeResponse toResponse(HttpClientResponse response, Connection connection) {
         HttpHeaders fields = response.responseHeaders();
-        HopByHopHeaders hopByHop = HopByHopHeaders.of(fields.getAll(HttpHeaderNames.CONNECTION));
-        MessageHeaders.Builder headers = MessageHeaders.builder();
-        fields.forEach(field -> {
-            String lower = field.getKey().toLowerCase(Locale.ROOT);
-            if (!hopByHop.contains(lower) && !lower.equals("content-length") && !lower.startsWith(NETTY_HTTP2_PREFIX)) {
-                headers.add(field.getKey(), field.getValue());
-            }
-        });
         Flux<ByteBuffer> body = ReceivedBody.of(connection.inbound().receive())
                 .onErrorMap(error -> new NoResponseException(ErrorMessages.of(error), true, error));
         return new InvokeResponse(
-                response.status().code(), headers.build(), MessageBody.stream(body, lengthOf(fields)));
+                response.status().code(), HttpAppHeaders.read(fields), MessageBody.stream(body, lengthOf(fields)));
     }
 
     private static long lengthOf(HttpHeaders fields) {

@@ -3,11 +3,16 @@ package dev.inlay.app;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.GrpcNames;
 import dev.inlay.message.HopByHopHeaders;
+import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Iterator;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +29,9 @@ public final class HttpAppHeaders {
     private static final String TRACE_BIN = "grpc-trace-bin";
     private static final Set<String> REMOVED = Set.of("destination-app-id", "content-length");
 
+    /** Prefix of the headers that Netty adds to HTTP/2 messages. */
+    private static final String NETTY_HTTP2_PREFIX = "x-http2-";
+
     private HttpAppHeaders() {}
 
     /** The headers to send to the application. */
@@ -34,11 +42,46 @@ public final class HttpAppHeaders {
             String lower = name.toLowerCase(Locale.ROOT);
             String httpName = GrpcNames.toHttp(name);
             if (httpName != null && isName(httpName) && !hopByHop.contains(lower) && !REMOVED.contains(lower)) {
-                values.stream().filter(HttpAppHeaders::isValue).forEach(value -> result.add(httpName, value));
+                for (int i = 0; i < values.size(); i++) {
+                    if (isValue(values.get(i))) {
+                        result.add(httpName, values.get(i));
+                    }
+                }
             }
         });
         String trace = headers.contains(TRACE_PARENT) ? null : traceParent(headers.first(TRACE_BIN));
         return trace == null ? result.build() : result.set(TRACE_PARENT, trace).build();
+    }
+
+    /** Writes the headers of a request, with its length if that is known. They replace those with the same names, except the host. */
+    static void write(InvokeRequest request, HttpHeaders fields) {
+        of(request.headers()).forEach((name, values) -> {
+            if (!name.equalsIgnoreCase("host")) {
+                fields.set(name, writable(values.get(0)));
+                for (int i = 1; i < values.size(); i++) {
+                    fields.add(name, writable(values.get(i)));
+                }
+            }
+        });
+        long length = request.body().length();
+        if (length >= 0) {
+            fields.set(HttpHeaderNames.CONTENT_LENGTH, Long.toString(length));
+        }
+    }
+
+    /** Returns the headers of a response, without those of the connection and the length. */
+    static MessageHeaders read(HttpHeaders fields) {
+        HopByHopHeaders hopByHop = HopByHopHeaders.of(fields.getAll(HttpHeaderNames.CONNECTION));
+        MessageHeaders.Builder headers = MessageHeaders.builder();
+        for (Iterator<Map.Entry<CharSequence, CharSequence>> all = fields.iteratorCharSequence(); all.hasNext(); ) {
+            Map.Entry<CharSequence, CharSequence> field = all.next();
+            String name = field.getKey().toString();
+            String lower = name.toLowerCase(Locale.ROOT);
+            if (!hopByHop.contains(lower) && !lower.equals("content-length") && !lower.startsWith(NETTY_HTTP2_PREFIX)) {
+                headers.add(name, field.getValue().toString());
+            }
+        }
+        return headers.build();
     }
 
     /** Text as UTF-8, with one character for each byte, which is how headers are written. */

@@ -46,7 +46,7 @@ public final class InterimResponseFilter extends ChannelInboundHandlerAdapter {
         context.read();
     }
 
-    private static boolean isInterim(HttpResponseStatus status) {
+    static boolean isInterim(HttpResponseStatus status) {
         return status.codeClass() == HttpStatusClass.INFORMATIONAL
                 && status.code() != HttpResponseStatus.CONTINUE.code()
                 && status.code() != HttpResponseStatus.SWITCHING_PROTOCOLS.code();

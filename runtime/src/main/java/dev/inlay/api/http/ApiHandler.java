@@ -1,6 +1,5 @@
 package dev.inlay.api.http;
 
-import dev.inlay.app.WindowUpdateFlusher;
 import dev.inlay.internal.memory.CountedBody;
 import dev.inlay.internal.memory.MemoryBudget;
 import dev.inlay.internal.memory.MemoryLimitException;
@@ -12,30 +11,31 @@ import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageFilter;
 import dev.inlay.message.MessageHeaders;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
-import reactor.netty.http.server.HttpServerRequest;
-import reactor.netty.http.server.HttpServerResponse;
+import reactor.util.context.Context;
 
 /**
- * Handles a request: converts it, applies the filters and the router, and writes the response. Every failure becomes an
- * error response. If the client disconnects, processing is cancelled.
+ * Handles a request of any HTTP version: converts it, applies the filters and the router, and converts the response.
  *
  * <p>Thread-safe.
  */
-final class ApiHandler implements BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> {
+final class ApiHandler {
 
     private static final InvokeResponse BAD_REQUEST = Responses.text(400, "400 Bad Request");
     private static final InvokeResponse SERVER_OPTIONS =
             new InvokeResponse(200, MessageHeaders.empty(), MessageBody.empty());
+
+    private static final Mono<InvokeResponse> NO_RESPONSE =
+            Mono.error(() -> new IllegalStateException("a filter returned no response"));
 
     /** About what the connection and the objects of a request take. */
     private static final int REQUEST_SIZE = 8 << 10;
@@ -80,60 +80,37 @@ final class ApiHandler implements BiFunction<HttpServerRequest, HttpServerRespon
         keepAlive = false;
     }
 
-    @Override
-    public Publisher<Void> apply(HttpServerRequest in, HttpServerResponse out) {
+    boolean keepsAlive() {
+        return keepAlive && !inFlight.isDraining();
+    }
+
+    /** The header of a request has arrived. Returns its memory, which must be passed to {@link #end}. */
+    Reservation begin(Channel channel) {
         inFlight.begin();
-        Channel channel = channelOf(in);
         HeaderTimeoutHandler.requestStarted(channel);
-        WindowUpdateFlusher.addTo(channel);
-        Reservation memory = MemoryBudget.PROCESS.reservation();
-        return answer(in, memory)
-                .flatMap(response -> afterRead(channel, response))
-                .flatMap(response -> Mono.from(write(in, out, counted(response, memory))))
-                .doFinally(signal -> end(channel, memory));
+        return MemoryBudget.PROCESS.reservation();
     }
 
-    /** A buffered response stays in memory until its client has read it. */
-    private static InvokeResponse counted(InvokeResponse response, Reservation memory) {
-        if (response.body().isReplayable() && response.body().length() > REQUEST_SIZE) {
-            memory.force(response.body().length());
-        }
-        return response;
-    }
-
-    /**
-     * Delays the response until the connection has processed its input. If a response is written while its request's
-     * header is being processed, Reactor Netty 1.2 may not read the next request.
-     */
-    private static Mono<InvokeResponse> afterRead(Channel channel, InvokeResponse response) {
-        if (!channel.eventLoop().inEventLoop()) {
-            return Mono.just(response);
-        }
-        return Mono.create(later -> {
-            later.onCancel(response.body()::release);
-            try {
-                channel.eventLoop().execute(() -> later.success(response));
-            } catch (RejectedExecutionException e) {
-                response.body().release();
-                later.error(e);
-            }
-        });
-    }
-
-    private static Channel channelOf(HttpServerRequest in) {
-        Channel[] channel = new Channel[1];
-        in.withConnection(connection -> channel[0] = connection.channel());
-        return channel[0];
-    }
-
-    /** Called even if the subscription is cancelled, which Reactor Netty does after the last byte of the response. */
-    private void end(Channel channel, Reservation memory) {
+    /** The response is written, or the client has left. */
+    void end(Channel channel, Reservation memory) {
         memory.release();
         inFlight.end();
         HeaderTimeoutHandler.requestEnded(channel);
     }
 
-    private Mono<InvokeResponse> answer(HttpServerRequest in, Reservation memory) {
+    /** The context in which a response is subscribed to. */
+    static Context contextOf(@Nullable SocketAddress caller) {
+        return caller instanceof InetSocketAddress address
+                ? CallerAddress.put(Context.empty(), address)
+                : Context.empty();
+    }
+
+    /**
+     * Returns the response, or an error for {@link #failure}.
+     *
+     * @param received the bytes after the header
+     */
+    Mono<InvokeResponse> answer(HttpRequest in, MessageBody received, Reservation memory) {
         try {
             String rawPath = NettyMessageConverter.rawPath(in.uri());
             if (!RequestPath.isWellFormed(rawPath)) {
@@ -142,22 +119,21 @@ final class ApiHandler implements BiFunction<HttpServerRequest, HttpServerRespon
             if (in.uri().equals("*") && in.method().name().equals("OPTIONS")) {
                 return Mono.just(SERVER_OPTIONS);
             }
-            InvokeRequest request = exchange.read(in, rawPath, memory);
-            String fault = guard == null ? null : guard.rejectionReason(request, in.requestHeaders());
+            InvokeRequest request = exchange.read(in, rawPath, received, memory);
+            String fault = guard == null ? null : guard.rejectionReason(request, in.headers());
             if (fault != null) {
                 request.body().release();
                 return Mono.just(Responses.text(403, fault));
             }
             admit(request, memory);
-            return start().apply(request)
-                    .switchIfEmpty(Mono.error(() -> new IllegalStateException("a filter returned no response")))
-                    .onErrorResume(error -> Mono.fromSupplier(() -> errors.of(error)))
-                    .contextWrite(context -> in.connectionRemoteAddress() instanceof InetSocketAddress caller
-                            ? CallerAddress.put(context, caller)
-                            : context);
+            return start().apply(request).switchIfEmpty(NO_RESPONSE);
         } catch (RuntimeException e) {
             return Mono.just(errors.of(e));
         }
+    }
+
+    InvokeResponse failure(Throwable error) {
+        return errors.of(error);
     }
 
     private void admit(InvokeRequest request, Reservation memory) {
@@ -183,17 +159,21 @@ final class ApiHandler implements BiFunction<HttpServerRequest, HttpServerRespon
         return current.start();
     }
 
-    private Publisher<Void> write(HttpServerRequest in, HttpServerResponse out, InvokeResponse response) {
-        if (!keepAlive || inFlight.isDraining()) {
-            out.keepAlive(false);
-        }
+    /** Writes status and headers of a response into {@code out}, and returns the body to send. */
+    MessageBody prepare(HttpRequest in, InvokeResponse response, HttpResponse out, Reservation memory) {
+        MessageBody body;
         try {
-            return exchange.write(in, out, response);
+            body = NettyMessageConverter.write(in, response, out);
         } catch (IllegalArgumentException e) {
             // A store or an application has returned an invalid header.
             response.body().release();
-            out.responseHeaders().clear();
-            return exchange.write(in, out, errors.of(e));
+            out.headers().clear();
+            body = NettyMessageConverter.write(in, errors.of(e), out);
         }
+        if (body.isReplayable() && body.length() > REQUEST_SIZE) {
+            // It stays in memory until the client has read it.
+            memory.force(body.length());
+        }
+        return body;
     }
 }

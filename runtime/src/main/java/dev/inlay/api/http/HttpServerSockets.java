@@ -70,21 +70,22 @@ final class HttpServerSockets {
                         .maxHeaderSize(maxHeader)
                         .h2cMaxContentLength(settings.maxBodySize()))
                 .http2Settings(http2 -> http2.maxHeaderListSize(maxHeader))
-                .doOnChannelInit((observer, channel, remote) -> prepare(channel, settings, timers))
-                .handle(handler);
+                .doOnChannelInit((observer, channel, remote) -> prepare(channel, settings, timers, handler))
+                .handle(new Http2Streams(handler));
     }
 
-    private void prepare(Channel channel, Settings settings, Scheduler timers) {
+    private void prepare(Channel channel, Settings settings, Scheduler timers, ApiHandler handler) {
         connections.add(channel);
         HeaderTimeoutHandler.addTo(channel, settings.headerTimeout(), timers);
         if (settings.http2()) {
-            channel.pipeline().addBefore(NettyPipeline.HttpTrafficHandler, null, new RejectedUpgradeHandler());
             UpgradeResponseHandler.addTo(channel);
             LargeUpgradeHandler.addTo(channel);
         }
         channel.pipeline()
                 .addBefore(
-                        NettyPipeline.HttpTrafficHandler, null, new RequestQueue(settings.halfCloseTimeout(), timers));
+                        NettyPipeline.HttpTrafficHandler,
+                        null,
+                        new Http1Connection(handler, settings.halfCloseTimeout(), timers));
     }
 
     /** Opens another port; 0 for any free one. Fails with a message that contains the address. */

@@ -1,6 +1,5 @@
 package dev.inlay.api.http;
 
-import dev.inlay.app.ReceivedBody;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.memory.CountedBody;
@@ -11,30 +10,22 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MessageTooLargeException;
-import dev.inlay.message.ReadTrackingBody;
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
-import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
-import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
-import reactor.netty.http.server.HttpServerRequest;
-import reactor.netty.http.server.HttpServerResponse;
 
-/** Converts between the requests and responses of Reactor Netty and those of the runtime. Bodies are streamed. */
+/** Converts between the requests and responses of Netty and those of the runtime. */
 final class NettyMessageConverter {
 
     /** The prefix of the headers that Netty adds to HTTP/2 requests. */
     private static final String HTTP2_PREFIX = "x-http2-";
-
-    /** Responses up to this size are written at once; larger ones are streamed. */
-    private static final int MAX_UNSTREAMED = 64 << 10;
 
     private final String appId;
     private final int maxBodySize;
@@ -57,7 +48,7 @@ final class NettyMessageConverter {
     }
 
     /** @param memory counts the body while it is read */
-    InvokeRequest read(HttpServerRequest in, String rawPath, Reservation memory) {
+    InvokeRequest read(HttpRequest in, String rawPath, MessageBody received, Reservation memory) {
         String uri = in.uri();
         int query = uri.indexOf('?');
         return new InvokeRequest(
@@ -66,13 +57,13 @@ final class NettyMessageConverter {
                 RequestPath.normalize(rawPath),
                 query < 0 ? "" : uri.substring(query + 1),
                 headers(in),
-                body(in, memory));
+                body(in, received, memory));
     }
 
-    private static MessageHeaders headers(HttpServerRequest in) {
+    private static MessageHeaders headers(HttpRequest in) {
         boolean http2 = isHttp2(in);
         MessageHeaders.Builder headers = MessageHeaders.builder();
-        for (Map.Entry<String, String> field : in.requestHeaders()) {
+        for (Map.Entry<String, String> field : in.headers()) {
             String name = field.getKey();
             if (!HttpHeaderNames.HOST.contentEqualsIgnoreCase(name)
                     && !HttpHeaderNames.CONTENT_LENGTH.contentEqualsIgnoreCase(name)
@@ -83,33 +74,40 @@ final class NettyMessageConverter {
         return headers.build();
     }
 
-    private static boolean isHttp2(HttpServerRequest in) {
-        return in.version().majorVersion() == 2;
+    private static boolean isHttp2(HttpRequest in) {
+        return in.protocolVersion().majorVersion() == 2;
     }
 
-    private MessageBody body(HttpServerRequest in, Reservation memory) {
-        HttpHeaders fields = in.requestHeaders();
+    private MessageBody body(HttpRequest in, MessageBody received, Reservation memory) {
+        HttpHeaders fields = in.headers();
         if (fields.containsValue(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED, true)) {
-            return ofUnknownLength(in, memory);
+            return ofUnknownLength(received, memory);
         }
         String contentLength = fields.get(HttpHeaderNames.CONTENT_LENGTH);
         if (contentLength != null) {
             long length = length(contentLength);
-            return length > maxBodySize
-                    ? MessageBody.stream(Flux.error(() -> new MessageTooLargeException(maxBodySize)), length)
-                    : length == 0
-                            ? MessageBody.empty()
-                            : MessageBody.stream(CountedBody.of(received(in), length, memory), length);
+            if (length > maxBodySize) {
+                return tooLarge(length);
+            } else if (length == 0) {
+                return MessageBody.empty();
+            }
+            return received.isReplayable()
+                    ? received
+                    : MessageBody.stream(CountedBody.of(received.stream(), length, memory), length);
         }
         // HTTP/2 requests may have a body without Content-Length. It has no meaning for GET and HEAD.
         boolean isEmpty = !isHttp2(in)
                 || in.method().equals(HttpMethod.GET)
                 || in.method().equals(HttpMethod.HEAD);
-        return isEmpty ? MessageBody.empty() : ofUnknownLength(in, memory);
+        return isEmpty ? MessageBody.empty() : ofUnknownLength(received, memory);
     }
 
-    private MessageBody ofUnknownLength(HttpServerRequest in, Reservation memory) {
-        return MessageBody.stream(CountedBody.of(LimitedBody.of(received(in), maxBodySize), -1, memory));
+    private MessageBody tooLarge(long length) {
+        return MessageBody.stream(Flux.error(() -> new MessageTooLargeException(maxBodySize)), length);
+    }
+
+    private MessageBody ofUnknownLength(MessageBody received, Reservation memory) {
+        return MessageBody.stream(CountedBody.of(LimitedBody.of(received.stream(), maxBodySize), -1, memory));
     }
 
     private static long length(String contentLength) {
@@ -123,49 +121,35 @@ final class NettyMessageConverter {
         }
     }
 
-    private static Flux<ByteBuffer> received(HttpServerRequest in) {
-        return ReceivedBody.of(in.receive());
-    }
-
     /**
-     * Sends a response.
+     * Writes status and headers of a response into {@code out}, and returns the body to send.
      *
-     * @throws IllegalArgumentException if a header is invalid; nothing has been sent then
+     * @throws IllegalArgumentException if a header is invalid
      */
-    Publisher<Void> write(HttpServerRequest in, HttpServerResponse out, InvokeResponse response) {
-        HttpHeaders fields = out.responseHeaders();
+    static MessageBody write(HttpRequest in, InvokeResponse response, HttpResponse out) {
+        HttpHeaders fields = out.headers();
         HopByHopHeaders connectionHeaders =
                 HopByHopHeaders.of(response.headers().all("connection"));
         response.headers().forEach((name, values) -> {
             if (!connectionHeaders.contains(name.toLowerCase(Locale.ROOT))
                     && !HttpHeaderNames.CONTENT_LENGTH.contentEqualsIgnoreCase(name)) {
-                fields.add(name, values);
+                for (int i = 0; i < values.size(); i++) {
+                    fields.add(name, values.get(i));
+                }
             }
         });
-        out.status(HttpResponseStatus.valueOf(response.status()));
+        out.setStatus(HttpResponseStatus.valueOf(response.status()));
         MessageBody body = response.body();
-        if (in.method().equals(HttpMethod.HEAD) || hasNoBody(response.status())) {
+        boolean isHead = in.method().equals(HttpMethod.HEAD);
+        boolean isOmitted = isHead || hasNoBody(response.status());
+        if (isOmitted ? isHead && body.length() > 0 : body.length() >= 0) {
+            fields.set(HttpHeaderNames.CONTENT_LENGTH, Long.toString(body.length()));
+        }
+        if (isOmitted) {
             body.release();
-            if (in.method().equals(HttpMethod.HEAD) && body.length() > 0) {
-                fields.set(HttpHeaderNames.CONTENT_LENGTH, body.length());
-            }
-            return out.send();
+            return MessageBody.empty();
         }
-        byte[] bytes = body.bufferedBytes();
-        if (bytes != null && bytes.length <= MAX_UNSTREAMED) {
-            return bytes.length == 0 ? out.send() : out.sendObject(Unpooled.wrappedBuffer(bytes));
-        }
-        if (body.length() >= 0) {
-            fields.set(HttpHeaderNames.CONTENT_LENGTH, body.length());
-        } else if (in.version().equals(HttpVersion.HTTP_1_0)) {
-            // HTTP/1.0 has no chunked bodies: the body ends with the connection.
-            out.chunkedTransfer(false).keepAlive(false);
-        }
-        // If the client has disconnected, the body is never read and must be released, or its source would wait.
-        ReadTrackingBody tracked = new ReadTrackingBody(body);
-        return out.send(tracked.body().stream().map(Unpooled::wrappedBuffer))
-                .then()
-                .doFinally(signal -> tracked.release());
+        return body;
     }
 
     private static boolean hasNoBody(int status) {

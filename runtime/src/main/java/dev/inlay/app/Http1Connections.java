@@ -1,0 +1,108 @@
+package dev.inlay.app;
+
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.time.TimeSource;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.resolver.DefaultAddressResolverGroup;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.netty.Connection;
+import reactor.netty.http.HttpResources;
+import reactor.netty.resources.LoopResources;
+import reactor.netty.tcp.SslProvider;
+import reactor.netty.tcp.TcpClient;
+import reactor.netty.tcp.TcpSslContextSpec;
+
+/**
+ * Connections to an application that speaks HTTP/1.1, with or without TLS. Reactor Netty opens them. Its HTTP client is not used, because
+ * it needs more CPU time than all else in a call. Thread-safe.
+ */
+final class Http1Connections implements AppConnections {
+
+    /** Many servers do not expect a chunked body with these verbs, and daprd announces no length for an empty one. */
+    private static final Set<String> USUALLY_EMPTY = Set.of("GET", "HEAD", "DELETE");
+
+    private final int maxConnections;
+    private final @Nullable LoopResources loops;
+    private final TimeSource time;
+
+    private volatile @Nullable Route route;
+
+    private record Route(URI target, LoopResources loops, Http1Pool pool) {
+
+        boolean isFor(URI otherTarget, LoopResources otherLoops) {
+            return target.equals(otherTarget) && loops.equals(otherLoops);
+        }
+    }
+
+    /** @param loops null for those that Reactor Netty's clients share */
+    Http1Connections(int maxConnections, @Nullable LoopResources loops, TimeSource time) {
+        this.maxConnections = maxConnections;
+        this.loops = loops;
+        this.time = time.uncontrolled();
+    }
+
+    @Override
+    public Mono<InvokeResponse> exchange(URI target, InvokeRequest request) {
+        Route known = route;
+        LoopResources chosen = loops == null ? HttpResources.get() : loops;
+        Http1Pool current = known != null && known.isFor(target, chosen) ? known.pool() : poolFor(target, chosen);
+        if (request.body().length() < 0 && USUALLY_EMPTY.contains(request.verb())) {
+            // The server that has received the body counts it while it is buffered.
+            return request.body()
+                    .toBytes(Integer.MAX_VALUE)
+                    .flatMap(body -> current.exchange(request.withBody(MessageBody.of(body))));
+        }
+        return current.exchange(request);
+    }
+
+    /** A web server that restarts may get another port, and Spring replaces the shared loops when any of its contexts stops. */
+    private synchronized Http1Pool poolFor(URI target, LoopResources chosen) {
+        Route current = route;
+        if (current == null || !current.isFor(target, chosen)) {
+            closePool();
+            EventLoopGroup group = chosen.onClient(LoopResources.DEFAULT_NATIVE);
+            current = new Route(
+                    target, chosen, new Http1Pool(target, maxConnections, group, connect(target, chosen), time));
+            route = current;
+        }
+        return current.pool();
+    }
+
+    private static Mono<Channel> connect(URI target, LoopResources loops) {
+        TcpClient client = TcpClient.newConnection();
+        if (!AppConnections.needsDns(target)) {
+            client = client.resolver(DefaultAddressResolverGroup.INSTANCE);
+        }
+        if ("https".equals(target.getScheme())) {
+            SslProvider.GenericSslContextSpec<SslContextBuilder> trustAll =
+                    TcpSslContextSpec.forClient().configure(HttpAppChannel::trustAnyCertificate);
+            client = client.secure(tls -> tls.sslContext(trustAll));
+        }
+        InetSocketAddress address = AppConnections.addressOf(target);
+        return client.runOn(loops)
+                .host(address.getHostString())
+                .port(address.getPort())
+                .connect()
+                .map(Connection::channel);
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return Mono.fromRunnable(this::closePool);
+    }
+
+    private void closePool() {
+        Route current = route;
+        if (current != null) {
+            current.pool().close();
+        }
+    }
+}

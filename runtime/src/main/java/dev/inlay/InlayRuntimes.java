@@ -116,7 +116,7 @@ public final class InlayRuntimes {
             return this;
         }
 
-        /** The event loops to use; the caller closes them. By default the runtime has its own. */
+        /** The event loops to use, also for connections to Redis; the caller closes them. By default the runtime has its own. */
         public Builder eventLoops(LoopResources eventLoops) {
             loops = eventLoops;
             return this;

@@ -136,6 +136,7 @@ record RuntimePlan(
                 .categoryFields(BuildingBlocks.componentFields(builder.blocks()))
                 .factories(builder.factories)
                 .factoryDecorator(builder.factoryDecorator)
+                .eventLoops(builder.loops)
                 .manifests(components)
                 .denied(configuration.deniedComponents())
                 .environment(builder.environment)

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.resources.LoopResources;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 /**
  * Starts, reloads and closes the components of one application. Secret stores start first. Other components start as
@@ -299,6 +302,7 @@ public final class ComponentRegistry implements ComponentLookup {
         private Function<String, @Nullable String> environment = System::getenv;
         private final List<ComponentManifest> manifests = new ArrayList<>();
 
+        private ContextView initContext = Context.empty();
         private InitListener listener = InitListener.NONE;
         private Map<String, List<MetadataField>> categoryFields = Map.of();
 
@@ -313,6 +317,13 @@ public final class ComponentRegistry implements ComponentLookup {
         /** Factories that replace those on the class path with the same type and version. */
         public Builder factories(List<ComponentFactory> replacements) {
             factories = List.copyOf(replacements);
+            return this;
+        }
+
+        /** Offers event loops to the components: {@link Component#init} finds them in its Reactor context, under their class. */
+        @InternalApi
+        public Builder eventLoops(@Nullable LoopResources loops) {
+            initContext = loops == null ? Context.empty() : Context.of(LoopResources.class, loops);
             return this;
         }
 
@@ -375,7 +386,8 @@ public final class ComponentRegistry implements ComponentLookup {
                     environment,
                     denied,
                     listener,
-                    new CategoryFields(categoryFields));
+                    new CategoryFields(categoryFields),
+                    initContext);
             return new ValidatedComponents(maker, maker.define(manifests));
         }
 

@@ -23,6 +23,7 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.util.context.ContextView;
 import reactor.util.retry.Retry;
 
 /**
@@ -56,6 +57,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
     private final @Nullable Supplier<ManagedComponent> secretStore;
     private final BiFunction<ComponentDefinition, ComponentMetadata, ComponentContext> contextFactory;
     private final InitListener listener;
+    private final ContextView initContext;
     private final TimeSource time;
     private final AtomicReference<Phase> phase;
     private final AtomicReference<@Nullable Instance> instance = new AtomicReference<>();
@@ -85,8 +87,10 @@ final class ManagedComponent implements ComponentHandle<Component> {
             @Nullable Supplier<ManagedComponent> secretStore,
             BiFunction<ComponentDefinition, ComponentMetadata, ComponentContext> contexts,
             InitListener listener,
+            ContextView initContext,
             TimeSource time) {
         this.listener = listener;
+        this.initContext = initContext;
         this.definition = definition;
         this.category = FactoryCatalog.category(definition.manifest().type());
         this.secretStore = secretStore;
@@ -236,7 +240,8 @@ final class ManagedComponent implements ComponentHandle<Component> {
             AtomicBoolean isCancelled = new AtomicBoolean();
             return readSecrets()
                     .flatMap(secrets -> Mono.defer(() -> currentInstance(secrets.values()))
-                            .flatMap(component -> component.init().thenReturn(component))
+                            .flatMap(component ->
+                                    component.init().contextWrite(initContext).thenReturn(component))
                             .onErrorMap(secrets::explain))
                     // A timeout interrupts a client that blocks. Its error would replace the reason of the timeout.
                     .onErrorResume(error -> isCancelled.get(), interrupted -> Mono.never())

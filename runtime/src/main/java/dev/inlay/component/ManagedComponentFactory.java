@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
 
 /**
  * Validates the component manifests of one application and creates its components.
@@ -24,7 +25,8 @@ record ManagedComponentFactory(
         Function<String, @Nullable String> environment,
         List<String> denied,
         InitListener listener,
-        CategoryFields categoryFields) {
+        CategoryFields categoryFields,
+        ContextView initContext) {
 
     /**
      * Validates manifests without connecting to anything.
@@ -46,7 +48,7 @@ record ManagedComponentFactory(
     ManagedComponent create(ComponentDefinition definition, Function<String, ManagedComponent> byName) {
         Supplier<ManagedComponent> store =
                 definition.secretStore().isEmpty() ? null : () -> byName.apply(definition.secretStore());
-        return new ManagedComponent(definition, store, this::context, listener, time.uncontrolled());
+        return new ManagedComponent(definition, store, this::context, listener, initContext, time.uncontrolled());
     }
 
     private ComponentContext context(ComponentDefinition definition, ComponentMetadata metadata) {

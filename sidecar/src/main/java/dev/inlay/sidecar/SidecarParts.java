@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import reactor.netty.ReactorNetty;
 import reactor.netty.resources.LoopResources;
 
 /**
@@ -85,7 +86,7 @@ record SidecarParts(
                 .scheduler(options.scheduler())
                 .hotReload(context.reloads, options.reloadPeriod());
         ApiConfiguration configuration = ApiConfiguration.of(withManifests(builder, options, context), environment);
-        LoopResources loops = LoopResources.create("inlay");
+        LoopResources loops = LoopResources.create("inlay", loopCount(), true);
         Observability observability = Observability.of(options, configuration, environment, loops, time);
         InlayRuntime runtime = builder.eventLoops(loops)
                 .telemetry(observability.telemetry())
@@ -108,8 +109,16 @@ record SidecarParts(
                 backend,
                 heads,
                 application(
-                        options, pipelines, observability, backend.telemetry().clientCallListener(), time),
+                        options, pipelines, observability, backend.telemetry().clientCallListener(), loops, time),
                 observability);
+    }
+
+    /** A loop for two cores: the application needs the other one, and each switch between loops costs CPU time. */
+    private static int loopCount() {
+        return Math.max(
+                1,
+                Integer.getInteger(
+                        ReactorNetty.IO_WORKER_COUNT, (Runtime.getRuntime().availableProcessors() + 1) / 2));
     }
 
     /** Adds the manifests from the control plane or from the folders to the builder and returns them. */
@@ -133,6 +142,7 @@ record SidecarParts(
             Pipelines pipelines,
             Observability observability,
             GrpcCallListener calls,
+            LoopResources loops,
             TimeSource time) {
         AppOptions application = options.application();
         return application.port() == 0
@@ -143,6 +153,7 @@ record SidecarParts(
                         options.runtime().maxBodySize(),
                         JsonCodec.standard(),
                         calls,
+                        loops,
                         time);
     }
 

@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.netty.resources.LoopResources;
 
 /** Converts {@link RedisConnectionSettings} to options of Lettuce. */
 final class RedisClientBuilder {
@@ -36,10 +38,18 @@ final class RedisClientBuilder {
 
     private RedisClientBuilder() {}
 
-    /** New client resources, which the caller must shut down. */
-    static ClientResources ownResources(RedisConnectionSettings settings, TimeSource time) {
-        return DefaultClientResources.builder()
-                .threadFactoryProvider(RedisThreads.own())
+    /**
+     * New client resources, which the caller must shut down.
+     *
+     * @param loops the event loops of the runtime; null to create some
+     */
+    static ClientResources ownResources(
+            RedisConnectionSettings settings, @Nullable LoopResources loops, TimeSource time) {
+        DefaultClientResources.Builder builder = DefaultClientResources.builder();
+        if (loops != null && BorrowedLoops.canBorrow()) {
+            builder.eventLoopGroupProvider(new BorrowedLoops(loops));
+        }
+        return builder.threadFactoryProvider(RedisThreads.own())
                 // Lettuce's histograms are not used: the runtime measures operations.
                 .commandLatencyRecorder(CommandLatencyRecorder.disabled())
                 .nettyCustomizer(customizer(DefaultClientResources.DEFAULT_NETTY_CUSTOMIZER, settings, time))

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.netty.resources.LoopResources;
 
 /**
  * An open connection to a Redis server, cluster or Sentinel installation, with its client. All operations share it, and
@@ -98,10 +99,11 @@ final class RedisConnection {
     static Mono<RedisConnection> open(
             RedisConnectionSettings settings, @Nullable ClientResources shared, TimeSource time) {
         // Name resolution and the creation of a client read files, so they must not run on an event loop.
-        return Mono.defer(() -> {
+        return Mono.deferContextual(context -> {
+                    LoopResources loops = context.getOrDefault(LoopResources.class, null);
                     UnknownHostException unknown =
                             unknownHost(settings.topology().addresses());
-                    return unknown == null ? connect(settings, shared, time) : Mono.error(unknown);
+                    return unknown == null ? connect(settings, shared, loops, time) : Mono.error(unknown);
                 })
                 .subscribeOn(Schedulers.boundedElastic());
     }
@@ -124,8 +126,11 @@ final class RedisConnection {
     }
 
     private static Mono<RedisConnection> connect(
-            RedisConnectionSettings settings, @Nullable ClientResources shared, TimeSource time) {
-        ClientResources resources = shared == null ? RedisClientBuilder.ownResources(settings, time) : shared;
+            RedisConnectionSettings settings,
+            @Nullable ClientResources shared,
+            @Nullable LoopResources loops,
+            TimeSource time) {
+        ClientResources resources = shared == null ? RedisClientBuilder.ownResources(settings, loops, time) : shared;
         ClientResources owned = shared == null ? resources : null;
         if (settings.topology() instanceof Cluster) {
             RedisClusterClient cluster = RedisClusterClient.create(resources, RedisClientBuilder.clusterUris(settings));

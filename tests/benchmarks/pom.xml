@@ -87,6 +87,20 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <benchmark.repository>${maven.multiModuleProjectDirectory}</benchmark.repository>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- Runs the benchmarks: ./mvnw -q -pl tests/benchmarks -am -Pbench -DskipTests verify -->
     <profile>

@@ -76,10 +76,14 @@ public final class Benchmarks {
                 settings.daprd() == null ? "DAPR_BIN is not set: daprd is not measured." : "daprd: " + settings.daprd(),
                 Table.HEADER);
         for (String name : names.isEmpty() ? benchmarks.keySet() : names) {
-            for (Benchmark benchmark : benchmarks.getOrDefault(name, List.of())) {
-                try (Rig rig = new Rig(settings)) {
-                    benchmark.run(rig, row -> out.println(Table.line(row)));
-                }
+            run(name, settings, row -> out.println(Table.line(row)));
+        }
+    }
+
+    static void run(String name, Settings settings, Consumer<Row> rows) throws IOException {
+        for (Benchmark benchmark : all().getOrDefault(name, List.of())) {
+            try (Rig rig = new Rig(settings)) {
+                benchmark.run(rig, rows);
             }
         }
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.springframework.boot.SpringApplication;
@@ -37,6 +38,7 @@ public final class ActorBenchmark {
 
     private static final List<String> IDS =
             IntStream.range(0, 1000).mapToObj(number -> "cart-" + number).toList();
+    private static final AtomicInteger CALLS = new AtomicInteger();
     private static final String ITEM = "{\"name\":\"green tea\",\"price\":350}";
     private static final byte[] CART =
             Payloads.utf8("{\"items\":[" + String.join(",", Collections.nCopies(CartActor.MAX_ITEMS, ITEM)) + "]}");
@@ -104,11 +106,11 @@ public final class ActorBenchmark {
         HttpApiClient caller = new HttpApiClient(sidecar.httpPort());
         byte[] item = Payloads.utf8(ITEM);
         return new SidecarEntrant(
-                rig, Map.of(work, () -> caller.post(actors + anyId() + "/method/add", item)), sidecar);
+                rig, Map.of(work, () -> caller.post(actors + nextId() + "/method/add", item)), sidecar);
     }
 
-    private static String anyId() {
-        return IDS.get(ThreadLocalRandom.current().nextInt(IDS.size()));
+    private static String nextId() {
+        return IDS.get(Math.floorMod(CALLS.getAndIncrement(), IDS.size()));
     }
 
     private static void serve(String[] arguments, Operation operation) {
@@ -123,7 +125,7 @@ public final class ActorBenchmark {
 
         public static void main(String[] arguments) {
             Store store = Store.raw(arguments[0], Integer.parseInt(arguments[1]));
-            serve(arguments, () -> store.save(anyId(), CART));
+            serve(arguments, () -> store.save(nextId(), CART));
         }
     }
 
@@ -136,7 +138,7 @@ public final class ActorBenchmark {
             application.setWebApplicationType(WebApplicationType.NONE);
             ActorClient actors = application.run(arguments).getBean(ActorClient.class);
             // A call that leaves the state as it is would not save it.
-            serve(arguments, () -> actors.proxy(CartActor.Proxy.class, anyId())
+            serve(arguments, () -> actors.proxy(CartActor.Proxy.class, nextId())
                     .add(new CartActor.Item(
                             "green tea", ThreadLocalRandom.current().nextInt(100, 1000))));
         }

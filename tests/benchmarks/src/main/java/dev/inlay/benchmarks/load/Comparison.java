@@ -46,7 +46,9 @@ public final class Comparison {
     /** Measures works at their steady rates. */
     public void measure(String... works) throws IOException {
         for (String work : works) {
-            if (settings.includes(work)) {
+            if (settings.includes(work) && settings.countsAllocation()) {
+                countAllocation(work);
+            } else if (settings.includes(work)) {
                 compare(work, runs(work), false);
             }
         }
@@ -54,7 +56,9 @@ public final class Comparison {
 
     /** Measures the first work of new processes twice: after {@link #EARLY}, and at its steady rate. */
     public void measureEarlyAndSteady(String work) throws IOException {
-        if (settings.includes(work)) {
+        if (settings.countsAllocation()) {
+            measure(work);
+        } else if (settings.includes(work)) {
             List<Run> runs = runs(work);
             compare(work + ", after " + EARLY.toSeconds() + " s", runs, true);
             compare(work, runs, false);
@@ -69,6 +73,18 @@ public final class Comparison {
                 .max(Double::compare)
                 .ifPresent(mebibytes -> figures.put(contender, Figure.of(List.of(mebibytes)))));
         report(work, "MiB", figures);
+    }
+
+    private void countAllocation(String work) throws IOException {
+        Map<Contender, Figure> figures = new EnumMap<>(Contender.class);
+        for (Run run : runs(work)) {
+            if (run.contender != Contender.DAPRD) {
+                List<MeasuredProcess> jvms =
+                        run.entrant.sidecars().isEmpty() ? run.entrant.processes() : run.entrant.sidecars();
+                figures.put(run.contender, Figure.of(List.of(Allocation.bytesPerCall(run.load, jvms))));
+            }
+        }
+        report(work, "bytes", figures);
     }
 
     private List<Run> runs(String work) {

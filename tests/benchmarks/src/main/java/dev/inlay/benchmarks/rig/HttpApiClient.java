@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
@@ -18,6 +19,8 @@ public final class HttpApiClient {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private static final int REPORTED_ATTEMPT = 300;
 
     private final HttpClient client;
 
@@ -58,7 +61,15 @@ public final class HttpApiClient {
     public static void awaitSuccess(Supplier<? extends Mono<?>> call, ChildProcess... processes) {
         Mono.defer(() -> call.get().timeout(ATTEMPT_TIMEOUT))
                 .retryWhen(Retry.fixedDelay(READY_TIMEOUT.dividedBy(POLL_INTERVAL), POLL_INTERVAL)
-                        .doBeforeRetry(failure -> Stream.of(processes).forEach(ChildProcess::checkAlive)))
+                        .doBeforeRetry(attempt -> {
+                            Stream.of(processes).forEach(ChildProcess::checkAlive);
+                            if (attempt.totalRetries() == REPORTED_ATTEMPT) {
+                                LoggerFactory.getLogger(HttpApiClient.class)
+                                        .warn(
+                                                "a first call still fails: {}",
+                                                attempt.failure().toString());
+                            }
+                        }))
                 .block(READY_TIMEOUT.multipliedBy(2));
     }
 }

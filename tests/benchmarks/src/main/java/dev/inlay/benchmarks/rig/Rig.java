@@ -50,10 +50,12 @@ public final class Rig implements AutoCloseable {
     /** Starts a class in a JVM of its own, with the collector that a JVM chooses in a small container. */
     public ChildProcess java(Class<?> main, String... arguments) throws IOException {
         Path home = newFolder(main.getSimpleName());
-        List<String> options = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", "-Duser.home=" + home);
+        // What C2 allocates depends on what it has compiled so far.
+        String compilers = "-XX:TieredStopAtLevel=" + (settings.countsAllocation() ? 1 : 4);
+        List<String> options = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", compilers, "-Duser.home=" + home);
         return own(ChildProcess.start(
                 ChildProcess.javaCommand(options, main, arguments),
-                Map.of("HOME", home.toString()),
+                Map.of("HOME", home.toString(), "BENCH_CONCURRENCY", Integer.toString(settings.concurrency())),
                 home.resolve("output.log")));
     }
 

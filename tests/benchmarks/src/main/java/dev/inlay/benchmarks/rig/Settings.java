@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param concurrency the number of concurrent callers ({@code BENCH_CONCURRENCY})
  * @param operations selects rows by their work ({@code BENCH_OPERATIONS})
  * @param contenders selects contenders by their name ({@code BENCH_CONTENDERS})
+ * @param countsAllocation whether to report the bytes that a call allocates instead of its speed ({@code BENCH_ALLOCATION})
  * @param daprd the path of daprd ({@code DAPR_BIN}); null if it is not set
  * @param sidecar the path of Inlay's sidecar ({@code SIDECAR_BIN}); by default the one that the build has created
  * @param repository the root of the repository, in which everything is built
@@ -30,6 +31,7 @@ public record Settings(
         int concurrency,
         Pattern operations,
         Pattern contenders,
+        boolean countsAllocation,
         @Nullable Path daprd,
         Path sidecar,
         Path repository) {
@@ -46,6 +48,7 @@ public record Settings(
                 number(environment, "BENCH_CONCURRENCY", 16),
                 Pattern.compile(environment.getOrDefault("BENCH_OPERATIONS", ""), Pattern.CASE_INSENSITIVE),
                 Pattern.compile(environment.getOrDefault("BENCH_CONTENDERS", ""), Pattern.CASE_INSENSITIVE),
+                Boolean.parseBoolean(environment.get("BENCH_ALLOCATION")),
                 program("DAPR_BIN", environment.get("DAPR_BIN")),
                 sidecar == null ? repository.resolve("sidecar/target/bin/daprd") : sidecar,
                 repository);

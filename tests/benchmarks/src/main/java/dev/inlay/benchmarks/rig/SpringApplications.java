@@ -2,6 +2,8 @@ package dev.inlay.benchmarks.rig;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Properties of the Spring Boot applications in the benchmarks. */
@@ -22,8 +24,9 @@ public final class SpringApplications {
                 "--spring.main.banner-mode=off",
                 "--inlay.host-address=127.0.0.1"));
         if (zipkin == null) {
-            arguments.add("--spring.autoconfigure.exclude=" + TRACING + "BraveAutoConfiguration," + TRACING
-                    + "MicrometerTracingAutoConfiguration," + TRACING + "zipkin.ZipkinAutoConfiguration");
+            arguments.add(Stream.of("Brave", "MicrometerTracing", "NoopTracer", "zipkin.Zipkin")
+                    .map(name -> TRACING + name + "AutoConfiguration")
+                    .collect(Collectors.joining(",", "--spring.autoconfigure.exclude=", "")));
         } else {
             arguments.add("--management.tracing.sampling.probability=1");
             arguments.add("--management.zipkin.tracing.endpoint=" + zipkin);

@@ -31,7 +31,8 @@ public record Figure(
         return new Figure(List.of(tenfold), usual, null);
     }
 
-    double median() {
+    /** Returns the median of the rounds. */
+    public double median() {
         double[] sorted =
                 rounds.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;

@@ -158,6 +158,19 @@ class Http1ClientTests {
     }
 
     @Test
+    void theHeadersOfAResponseHaveALimit() throws IOException {
+        CompletableFuture<InvokeResponse> large = send(POST);
+        CompletableFuture<InvokeResponse> tooLarge = send(POST);
+        try (Socket socket = accept()) {
+            answer(socket, "HTTP/1.1 204 No Content\r\nSet-Cookie: " + "x".repeat(60_000) + "\r\n\r\n");
+            answer(socket, "HTTP/1.1 204 No Content\r\nSet-Cookie: " + "x".repeat(66_000));
+
+            assertThat(large.join().headers().first("set-cookie")).hasSize(60_000);
+            assertThatThrownBy(tooLarge::join).hasMessageContaining("larger than 65536 bytes");
+        }
+    }
+
+    @Test
     void aCancellationClosesTheConnection() throws IOException {
         CompletableFuture<InvokeResponse> call = send(POST);
         try (Socket socket = accept()) {

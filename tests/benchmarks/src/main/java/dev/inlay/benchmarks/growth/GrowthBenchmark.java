@@ -25,7 +25,7 @@ public final class GrowthBenchmark {
             new Scenario(Connections::new, 500, new Label("%s connections, two reads on each", TIME), MEMORY),
             new Scenario(
                     IdleActors::new,
-                    2000,
+                    5000,
                     new Label("%s actors, first call", TIME),
                     MEMORY,
                     new Label("calls of a fifth as many while the host of %s idle actors leaves", TIME)),

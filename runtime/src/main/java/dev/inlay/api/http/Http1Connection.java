@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.ReferenceCountUtil;
@@ -119,10 +120,24 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
         if (event == ChannelInputShutdownEvent.INSTANCE && !isInputClosed) {
             isInputClosed = true;
             updateReading(ctx);
-            timer = scheduler.schedule(ctx::close, halfCloseTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            closeLater(ctx);
             closeIfNoRequestCanEnd(ctx);
         }
         ctx.fireUserEventTriggered(event);
+    }
+
+    /** Ends a connection on which the client still sends. Closing it at once would reset it, and the client would lose the response. */
+    void closeOutput(ChannelHandlerContext ctx) {
+        if (ctx.channel() instanceof DuplexChannel socket) {
+            socket.shutdownOutput();
+        }
+        closeLater(ctx);
+    }
+
+    private void closeLater(ChannelHandlerContext ctx) {
+        if (timer == null) {
+            timer = scheduler.schedule(ctx::close, halfCloseTimeout.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     private void closeIfNoRequestCanEnd(ChannelHandlerContext ctx) {

@@ -89,7 +89,11 @@ final class Http1Exchange extends BaseSubscriber<InvokeResponse> implements Inbo
             }
             if (body.isComplete() && state == State.DISCARDING) {
                 state = State.ENDED;
-                connection.next(ctx);
+                if (keepsAlive) {
+                    connection.next(ctx);
+                } else {
+                    ctx.close();
+                }
             } else if (body.isComplete() || body.isFull()) {
                 start();
             }
@@ -215,7 +219,7 @@ final class Http1Exchange extends BaseSubscriber<InvokeResponse> implements Inbo
         if (state != State.WRITING) {
             return;
         }
-        if (!lastWrite.isSuccess() || !keepsAlive) {
+        if (!lastWrite.isSuccess() || (!keepsAlive && body.isComplete())) {
             abort();
             ctx.close();
             return;
@@ -228,6 +232,9 @@ final class Http1Exchange extends BaseSubscriber<InvokeResponse> implements Inbo
             state = State.DISCARDING;
             body.fail(new IOException("the response was sent before the body of the request was complete"));
             connection.updateReading(ctx);
+            if (!keepsAlive) {
+                connection.closeOutput(ctx);
+            }
         }
     }
 

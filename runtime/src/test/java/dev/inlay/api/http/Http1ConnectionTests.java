@@ -31,7 +31,7 @@ class Http1ConnectionTests {
     @BeforeEach
     void start() {
         memoryBefore = MemoryBudget.PROCESS.used();
-        api.start();
+        api.start(ApiServerFixture.options(), builder -> builder.halfCloseTimeout(ApiServerFixture.LIMIT));
     }
 
     @AfterEach
@@ -96,6 +96,14 @@ class Http1ConnectionTests {
         assertThat(exchange(POST + "Expect: 100-continue\r\nContent-Length: 4\r\n\r\n"))
                 .startsWith("HTTP/1.1 200")
                 .contains("connection: close");
+    }
+
+    @Test
+    void aClientThatSendsAllBeforeItReadsGetsAnEarlyResponse() throws IOException {
+        int size = 20 << 20;
+
+        assertThat(exchange(POST + "Connection: close\r\nContent-Length: " + size + "\r\n\r\n" + "x".repeat(size)))
+                .endsWith("called /m");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.inlay.sidecar;
 
+import reactor.netty.ReactorNetty;
 import dev.inlay.operator.ControlPlane;
 import dev.inlay.operator.ControlPlaneOptions;
 import dev.inlay.process.flag.InvalidFlagException;
@@ -39,8 +40,18 @@ public final class Daprd {
 
     public static void main(String[] arguments) {
         JavaLogging.redirect();
+        limitEventLoops();
         Daprd program = new Daprd(System::getenv, System.out, System.err, LogOutput.ofProcess());
         System.exit(program.run(List.of(arguments)));
+    }
+
+    /**
+     * A loop for two cores, in each group of Reactor Netty: the application needs the other core, and each switch between loops costs CPU
+     * time. Must precede the first use of that library.
+     */
+    private static void limitEventLoops() {
+        int loops = (Runtime.getRuntime().availableProcessors() + 1) / 2;
+        System.getProperties().putIfAbsent(ReactorNetty.IO_WORKER_COUNT, Integer.toString(loops));
     }
 
     /** Runs the program until it ends and returns the exit code. */

@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import reactor.netty.ReactorNetty;
 import reactor.netty.resources.LoopResources;
 
 /**
@@ -86,7 +85,7 @@ record SidecarParts(
                 .scheduler(options.scheduler())
                 .hotReload(context.reloads, options.reloadPeriod());
         ApiConfiguration configuration = ApiConfiguration.of(withManifests(builder, options, context), environment);
-        LoopResources loops = LoopResources.create("inlay", loopCount(), true);
+        LoopResources loops = LoopResources.create("inlay");
         Observability observability = Observability.of(options, configuration, environment, loops, time);
         InlayRuntime runtime = builder.eventLoops(loops)
                 .telemetry(observability.telemetry())
@@ -111,14 +110,6 @@ record SidecarParts(
                 application(
                         options, pipelines, observability, backend.telemetry().clientCallListener(), loops, time),
                 observability);
-    }
-
-    /** A loop for two cores: the application needs the other one, and each switch between loops costs CPU time. */
-    private static int loopCount() {
-        return Math.max(
-                1,
-                Integer.getInteger(
-                        ReactorNetty.IO_WORKER_COUNT, (Runtime.getRuntime().availableProcessors() + 1) / 2));
     }
 
     /** Adds the manifests from the control plane or from the folders to the builder and returns them. */

@@ -1,6 +1,5 @@
 package dev.inlay.sidecar;
 
-import reactor.netty.ReactorNetty;
 import dev.inlay.operator.ControlPlane;
 import dev.inlay.operator.ControlPlaneOptions;
 import dev.inlay.process.flag.InvalidFlagException;
@@ -18,6 +17,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import reactor.netty.ReactorNetty;
 
 /** The main class of the sidecar. The exit codes are those of Dapr: 0 after a regular shutdown, 1 after a fatal error, 2 for invalid flags. */
 public final class Daprd {

@@ -41,6 +41,7 @@ final class Allocation {
         return calls;
     }
 
+    @SuppressWarnings("BanJNDI") // The address is that of a JVM that the benchmark has started.
     private static long allocated(List<MeasuredProcess> jvms) throws IOException {
         long bytes = 0;
         for (MeasuredProcess jvm : jvms) {

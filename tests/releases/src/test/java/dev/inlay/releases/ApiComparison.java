@@ -11,6 +11,7 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiConstructor;
 import japicmp.model.JApiField;
 import japicmp.model.JApiMethod;
 import japicmp.model.JApiParameter;
@@ -88,7 +89,9 @@ final class ApiComparison {
         type.getFields().stream()
                 .filter(field -> !isNowInherited(type, field))
                 .forEach(field -> add(name + "#" + field.getName(), field));
-        type.getConstructors().forEach(constructor -> add(name + "#new", constructor));
+        type.getConstructors().stream()
+                .filter(constructor -> !wasHidden(constructor))
+                .forEach(constructor -> add(name + "#new", constructor));
         type.getMethods().stream()
                 .filter(method -> !isHarmlessAddition(type, method))
                 .forEach(method -> {
@@ -138,9 +141,16 @@ final class ApiComparison {
     }
 
     private static boolean isHidden(JApiClass type) {
-        return type.getAccessModifier()
-                .getNewModifier()
-                .filter(access -> access.getLevel() < AccessModifier.PROTECTED.getLevel())
+        return isHidden(type.getAccessModifier().getNewModifier());
+    }
+
+    /** japicmp applies its access level to methods and fields, but reports every constructor that is not private. */
+    private static boolean wasHidden(JApiConstructor constructor) {
+        return isHidden(constructor.getAccessModifier().getOldModifier());
+    }
+
+    private static boolean isHidden(Optional<AccessModifier> access) {
+        return access.filter(level -> level.getLevel() < AccessModifier.PROTECTED.getLevel())
                 .isPresent();
     }
 

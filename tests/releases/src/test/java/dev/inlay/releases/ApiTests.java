@@ -90,6 +90,32 @@ class ApiTests {
                         "shop.Api$Mark#required() METHOD_ABSTRACT_ADDED_TO_CLASS");
     }
 
+    @Test
+    void onlyMembersThatOtherPackagesCanUseAreCompared(@TempDir Path folder) throws IOException {
+        String plumbing = "package shop.internal; public class Plumbing {}";
+        Side before = jar(folder.resolve("before"), """
+                package shop;
+                public class Api {
+                    public Api() {}
+                    public Api(int open) {}
+                    protected Api(long forSubclasses) {}
+                    Api(String hidden) {}
+                    protected int forSubclasses;
+                    int hidden;
+                    protected void forSubclasses() {}
+                    void hidden() {}
+                }
+                """, plumbing);
+        Side after = jar(folder.resolve("after"), "package shop; public class Api {}", plumbing);
+
+        assertThat(ApiComparison.breaks(before, after))
+                .containsExactly(
+                        "shop.Api#forSubclasses FIELD_REMOVED",
+                        "shop.Api#forSubclasses() METHOD_REMOVED",
+                        "shop.Api#new(int) CONSTRUCTOR_REMOVED",
+                        "shop.Api#new(long) CONSTRUCTOR_REMOVED");
+    }
+
     private static Side jar(Path folder, String api, String plumbing) throws IOException {
         Files.writeString(Files.createDirectory(folder).resolve("Api.java"), api);
         Files.writeString(folder.resolve("Plumbing.java"), plumbing);

@@ -7,6 +7,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ final class Release {
     static final Path MODULE = SourceTree.ROOT.resolve("tests/releases");
 
     static final Path PROGRAMS = MODULE.resolve("src/test/programs");
+
+    /** The first releases run it in every build. It changes no class, and takes most of the compiler's time. */
+    private static final Pattern ERROR_PRONE = Pattern.compile("<arg>-Xplugin:ErrorProne [^<]*</arg>");
 
     private static final List<Release> ALL = read();
 
@@ -94,6 +98,8 @@ final class Release {
 
     /** Never {@code install}: all releases have the same version, and would replace each other. */
     private static void build(SourceTree tree) throws IOException {
+        Path pom = tree.parent().folder().resolve("pom.xml");
+        Files.writeString(pom, ERROR_PRONE.matcher(Files.readString(pom)).replaceAll(""));
         String libraries = tree.libraries().stream().map(id -> ":" + id).collect(Collectors.joining(","));
         Commands.maven(
                 tree.parent().folder(), "package", "-pl", libraries, "-am", "-Dmaven.test.skip", "-Dmaven.source.skip");

@@ -32,8 +32,10 @@ public final class AllowedBlockingCalls implements BlockHoundIntegration {
         // Jackson builds the deserializer of a type once; concurrent users wait for it.
         builder.allowBlockingCallsInside(
                 "com.fasterxml.jackson.databind.deser.DeserializerCache", "_createAndCacheValueDeserializer");
-        // Starting a thread of a pool takes the pool's lock.
-        builder.allowBlockingCallsInside("java.util.concurrent.ThreadPoolExecutor", "addWorker");
+        // Starting a thread of a pool and shutting the pool down take its lock; neither waits for a task.
+        for (String method : List.of("addWorker", "shutdown", "shutdownNow")) {
+            builder.allowBlockingCallsInside("java.util.concurrent.ThreadPoolExecutor", method);
+        }
         // Cancelling a task takes the lock of its queue, as with Reactor's schedulers.
         builder.allowBlockingCallsInside("dev.inlay.time.internal.DetachedScheduler$Task", "dispose");
         // The log of the sidecar writes lines to its output, as System.out does, which BlockHound accepts by itself.

@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -46,6 +47,20 @@ class AllowedBlockingCallsTests {
 
     @Test
     void anEventLoopCanSubmitWorkWhileThePoolIsLocked() throws Exception {
+        ThreadPoolExecutor pool = whileLocked(locked -> locked.execute(() -> {}));
+
+        await().until(() -> pool.getCompletedTaskCount() == 2);
+        pool.shutdown();
+    }
+
+    @Test
+    void anEventLoopCanShutAPoolDownWhileItIsLocked() throws Exception {
+        assertThat(whileLocked(ThreadPoolExecutor::shutdown).isShutdown()).isTrue();
+        assertThat(whileLocked(ThreadPoolExecutor::shutdownNow).isShutdown()).isTrue();
+    }
+
+    /** Returns a pool that has completed one task, after an event loop has run the action and had to wait for the pool's lock. */
+    private static ThreadPoolExecutor whileLocked(Consumer<ThreadPoolExecutor> action) throws Exception {
         AtomicReference<@Nullable LockHoldingThread> first = new AtomicReference<>();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(2, 2, 1, TimeUnit.HOURS, new LinkedBlockingQueue<>(), work -> {
             LockHoldingThread thread = new LockHoldingThread(work);
@@ -61,7 +76,7 @@ class AllowedBlockingCallsTests {
         AtomicReference<@Nullable Thread> watched = new AtomicReference<>();
         CompletableFuture<Void> handedOver = Mono.<Void>fromRunnable(() -> {
                     watched.set(Thread.currentThread());
-                    pool.execute(() -> {});
+                    action.accept(pool);
                 })
                 .subscribeOn(Schedulers.parallel())
                 .toFuture();
@@ -70,8 +85,7 @@ class AllowedBlockingCallsTests {
 
         handedOver.get(SECONDS, TimeUnit.SECONDS);
         keeper.get(SECONDS, TimeUnit.SECONDS);
-        await().until(() -> pool.getCompletedTaskCount() == 2);
-        pool.shutdown();
+        return pool;
     }
 
     private static boolean isWaiting(@Nullable Thread thread) {

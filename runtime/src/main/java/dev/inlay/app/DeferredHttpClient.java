@@ -1,7 +1,6 @@
 package dev.inlay.app;
 
 import dev.inlay.annotation.InternalApi;
-import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -14,14 +13,6 @@ import reactor.netty.resources.ConnectionProvider;
  */
 @InternalApi
 public final class DeferredHttpClient {
-
-    private static final int MAX_CONNECTIONS = 1024;
-
-    /**
-     * Shorter than the keep-alive timeout of common servers, so that a connection is not used while its server closes
-     * it.
-     */
-    private static final Duration MAX_IDLE = Duration.ofSeconds(15);
 
     private final String name;
     private final int maxConnections;
@@ -37,7 +28,7 @@ public final class DeferredHttpClient {
      * @param settings adds settings when the client is created
      */
     public DeferredHttpClient(String name, UnaryOperator<HttpClient> settings) {
-        this(name, MAX_CONNECTIONS, settings);
+        this(name, PoolLimits.MAX_CONNECTIONS, settings);
     }
 
     DeferredHttpClient(String name, int maxConnections, UnaryOperator<HttpClient> settings) {
@@ -57,7 +48,7 @@ public final class DeferredHttpClient {
             ConnectionProvider connections = ConnectionProvider.builder(name)
                     .maxConnections(maxConnections)
                     .pendingAcquireMaxCount(-1)
-                    .maxIdleTime(MAX_IDLE)
+                    .maxIdleTime(PoolLimits.MAX_IDLE)
                     .lifo()
                     .build();
             HttpClient client =

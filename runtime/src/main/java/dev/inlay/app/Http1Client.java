@@ -7,19 +7,15 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestEncoder;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseDecoder;
@@ -33,6 +29,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.netty.NettyPipeline;
 
@@ -206,7 +203,7 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
 
         private final Http1Call call;
         private final InboundBody body = new InboundBody(loop(), Http1Client.this);
-        private @Nullable OutboundBody requestBody;
+        private @Nullable Disposable requestBody;
         private boolean isWritten;
 
         /** Null before the final response: those with 100, 102 and 103 are skipped. */
@@ -219,29 +216,8 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
         }
 
         void write() {
-            HttpRequest request = call.head();
-            byte[] bytes = call.body().bufferedBytes();
-            if (bytes == null) {
-                channel.writeAndFlush(request);
-                requestBody = new OutboundBody(
-                        channel.pipeline().context(Http1Client.this),
-                        call.body().length(),
-                        this);
-                call.body().stream().subscribe(requestBody);
-                return;
-            }
-            ChannelFuture write = channel.writeAndFlush(new DefaultFullHttpRequest(
-                    request.protocolVersion(),
-                    request.method(),
-                    request.uri(),
-                    Unpooled.wrappedBuffer(bytes),
-                    request.headers(),
-                    EmptyHttpHeaders.INSTANCE));
-            if (write.isDone()) {
-                onWritten(write);
-            } else {
-                write.addListener(done -> onWritten(write));
-            }
+            requestBody =
+                    OutboundBody.write(channel.pipeline().context(Http1Client.this), call.head(), call.body(), this);
         }
 
         /** After a failure of the socket, the next read gives the response or the reason. */

@@ -25,9 +25,6 @@ import reactor.core.publisher.Mono;
  */
 final class Http1Pool {
 
-    /** Shorter than the keep-alive timeout of common servers, so that a connection is not used while its server closes it. */
-    static final Duration MAX_IDLE = Duration.ofSeconds(15);
-
     static final Duration MAX_WAIT = Duration.ofSeconds(45);
 
     private final URI target;
@@ -93,7 +90,7 @@ final class Http1Pool {
             return null;
         }
         long now = time.nanoTime();
-        while (!clients.isEmpty() && now - clients.getLast().idleSince() > MAX_IDLE.toNanos()) {
+        while (!clients.isEmpty() && now - clients.getLast().idleSince() > PoolLimits.MAX_IDLE.toNanos()) {
             clients.removeLast().closeLater();
         }
         return clients.pollFirst();

@@ -49,8 +49,6 @@ public final class HttpAppChannel implements AppChannel {
     /** Responses up to this size, in bytes, are buffered. */
     private static final int MAX_BUFFERED = 64 << 10;
 
-    private static final int MAX_CONNECTIONS = 1024;
-
     /**
      * Actors have a pool of their own, and a large one: a turn keeps its connection while it waits for the actors that it calls,
      * and so does a job, an event or an invocation.
@@ -79,8 +77,8 @@ public final class HttpAppChannel implements AppChannel {
     HttpAppChannel(Supplier<URI> application, boolean speaksHttp2, @Nullable LoopResources loops, TimeSource time) {
         this.application = application;
         this.general = speaksHttp2
-                ? new Http2Connections("inlay-app", MAX_CONNECTIONS, application)
-                : new Http1Connections(MAX_CONNECTIONS, loops, time);
+                ? new Http2Connections("inlay-app", PoolLimits.MAX_CONNECTIONS, application)
+                : new Http1Connections(PoolLimits.MAX_CONNECTIONS, loops, time);
         this.actors = speaksHttp2
                 ? new Http2Connections("inlay-app-actors", MAX_ACTOR_CONNECTIONS, application)
                 : new Http1Connections(MAX_ACTOR_CONNECTIONS, loops, time);

@@ -113,7 +113,7 @@ class Http1ClientTests {
         try (Socket old = accept()) {
             answer(old, OK);
             first.join();
-            time.advanceTimeBy(Http1Pool.MAX_IDLE.plusSeconds(1));
+            time.advanceTimeBy(PoolLimits.MAX_IDLE.plusSeconds(1));
 
             CompletableFuture<InvokeResponse> second = send(POST);
             try (Socket fresh = accept()) {

@@ -13,7 +13,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -30,6 +29,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.util.context.Context;
 
@@ -62,7 +62,7 @@ final class Http1Exchange extends BaseSubscriber<InvokeResponse> implements Inbo
     private State state = State.COLLECTING;
     private boolean awaitsContinue;
     private boolean keepsAlive;
-    private @Nullable OutboundBody responseBody;
+    private @Nullable Disposable responseBody;
 
     Http1Exchange(ChannelHandlerContext ctx, Http1Connection connection, ApiHandler handler, HttpRequest request) {
         this.ctx = ctx;
@@ -190,28 +190,7 @@ final class Http1Exchange extends BaseSubscriber<InvokeResponse> implements Inbo
             head.headers()
                     .set(HttpHeaderNames.CONNECTION, keepsAlive ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
         }
-        write(head, content);
-    }
-
-    private void write(HttpResponse head, MessageBody content) {
-        byte[] bytes = content.bufferedBytes();
-        if (bytes == null) {
-            ctx.writeAndFlush(head);
-            responseBody = new OutboundBody(ctx, content.length(), this);
-            content.stream().subscribe(responseBody);
-            return;
-        }
-        ChannelFuture write = ctx.writeAndFlush(new DefaultFullHttpResponse(
-                head.protocolVersion(),
-                head.status(),
-                Unpooled.wrappedBuffer(bytes),
-                head.headers(),
-                EmptyHttpHeaders.INSTANCE));
-        if (write.isDone()) {
-            onWritten(write);
-        } else {
-            write.addListener(done -> onWritten(write));
-        }
+        responseBody = OutboundBody.write(ctx, head, content, this);
     }
 
     @Override

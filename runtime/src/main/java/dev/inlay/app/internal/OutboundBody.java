@@ -1,15 +1,27 @@
 package dev.inlay.app.internal;
 
+import dev.inlay.message.MessageBody;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.FullHttpMessage;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
+import reactor.core.Disposable;
 import reactor.core.publisher.BaseSubscriber;
 
-/** Writes a streamed body to an HTTP/1.1 connection. It requests a buffer when the socket has taken the previous one. */
+/** Writes a message to an HTTP/1.1 connection. Of a streamed body, it requests a buffer when the socket has taken the previous one. */
 public final class OutboundBody extends BaseSubscriber<ByteBuffer> {
 
     /** Is called at most once, on the event loop. */
@@ -28,10 +40,40 @@ public final class OutboundBody extends BaseSubscriber<ByteBuffer> {
     private long written;
 
     /** @param length the announced length; negative if there is none */
-    public OutboundBody(ChannelHandlerContext connection, long length, Listener listener) {
+    private OutboundBody(ChannelHandlerContext connection, long length, Listener listener) {
         this.connection = connection;
         this.length = length;
         this.listener = listener;
+    }
+
+    /**
+     * Writes a request or a response, on the event loop. With a buffered body, the listener may be called before this returns.
+     *
+     * @return what cancels a streamed body; null for a buffered one
+     */
+    public static @Nullable Disposable write(
+            ChannelHandlerContext connection, HttpMessage head, MessageBody body, Listener listener) {
+        byte[] bytes = body.bufferedBytes();
+        if (bytes == null) {
+            connection.writeAndFlush(head);
+            return body.stream().subscribeWith(new OutboundBody(connection, body.length(), listener));
+        }
+        ChannelFuture write = connection.writeAndFlush(withBody(head, Unpooled.wrappedBuffer(bytes)));
+        if (write.isDone()) {
+            listener.onWritten(write);
+        } else {
+            write.addListener(done -> listener.onWritten(write));
+        }
+        return null;
+    }
+
+    private static FullHttpMessage withBody(HttpMessage head, ByteBuf body) {
+        HttpHeaders noTrailers = EmptyHttpHeaders.INSTANCE;
+        return head instanceof HttpRequest request
+                ? new DefaultFullHttpRequest(
+                        head.protocolVersion(), request.method(), request.uri(), body, head.headers(), noTrailers)
+                : new DefaultFullHttpResponse(
+                        head.protocolVersion(), ((HttpResponse) head).status(), body, head.headers(), noTrailers);
     }
 
     @Override

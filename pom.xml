@@ -105,8 +105,8 @@
 
     <excludedGroups>slow</excludedGroups>
     <surefire.blockhound>-XX:+EnableDynamicAgentLoading -XX:+AllowRedefinitionToAddDeleteMethods</surefire.blockhound>
-    <!-- Most run for seconds: what the second compiler costs does not come back. -->
-    <surefire.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -Xshare:auto -XX:-PrintWarnings</surefire.jvm>
+    <!-- Most run for seconds: what the second compiler costs does not come back, and loading classes should cause no full GC. -->
+    <surefire.jvm>-Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -Xshare:auto -XX:-PrintWarnings</surefire.jvm>
   </properties>
 
   <dependencyManagement>

@@ -107,6 +107,22 @@ class Http1ClientTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nstale", "HTTP/1.1 2", "x"})
+    void bytesAfterAResponseNeverReachTheNextCaller(String excess) throws IOException {
+        CompletableFuture<InvokeResponse> first = send(POST);
+        CompletableFuture<InvokeResponse> second = send(POST);
+        try (Socket old = accept()) {
+            answer(old, OK + excess);
+            try (Socket fresh = accept()) {
+                answer(fresh, OK);
+
+                assertThat(List.of(text(first), text(second))).containsExactly("ok", "ok");
+                assertThat(old.getInputStream().read()).isNegative();
+            }
+        }
+    }
+
     @Test
     void aConnectionThatWasIdleForLongIsNotUsedAgain() throws IOException {
         CompletableFuture<InvokeResponse> first = send(POST);

@@ -1,8 +1,11 @@
 package dev.inlay.blockhound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -12,7 +15,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.blockhound.BlockHound;
+import reactor.blockhound.BlockingOperationError;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.ReactorBlockHoundIntegration;
 import reactor.core.scheduler.Schedulers;
 
 /** Calls that BlockHound must accept on an event loop. */
@@ -45,18 +52,45 @@ class AllowedBlockingCallsTests {
         }
     }
 
+    /** In a JVM of its own, because this one accepts every lock. */
     @Test
-    void anEventLoopCanSubmitWorkWhileThePoolIsLocked() throws Exception {
-        ThreadPoolExecutor pool = whileLocked(locked -> locked.execute(() -> {}));
-
-        await().until(() -> pool.getCompletedTaskCount() == 2);
-        pool.shutdown();
+    void anEventLoopCanSubmitWorkToALockedPoolAndShutItDown(@TempDir Path folder) throws Exception {
+        Path output = folder.resolve("output.txt");
+        Process check = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+AllowRedefinitionToAddDeleteMethods",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        AsInAnApplication.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(check.waitFor(3 * SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(check.exitValue()).as(Files.readString(output)).isZero();
+        } finally {
+            check.destroyForcibly();
+        }
     }
 
-    @Test
-    void anEventLoopCanShutAPoolDownWhileItIsLocked() throws Exception {
-        assertThat(whileLocked(ThreadPoolExecutor::shutdown).isShutdown()).isTrue();
-        assertThat(whileLocked(ThreadPoolExecutor::shutdownNow).isShutdown()).isTrue();
+    static final class AsInAnApplication {
+
+        public static void main(String[] arguments) throws Exception {
+            BlockHound.builder()
+                    .with(new ReactorBlockHoundIntegration())
+                    .with(new AllowedBlockingCalls())
+                    .install();
+
+            ThreadPoolExecutor pool = whileLocked(locked -> locked.execute(() -> {}));
+            await().until(() -> pool.getCompletedTaskCount() == 2);
+            assertThat(whileLocked(ThreadPoolExecutor::shutdown).isShutdown()).isTrue();
+            assertThat(whileLocked(ThreadPoolExecutor::shutdownNow).isShutdown())
+                    .isTrue();
+            assertThatThrownBy(() -> whileLocked(ThreadPoolExecutor::getPoolSize))
+                    .hasCauseInstanceOf(BlockingOperationError.class);
+        }
     }
 
     /** Returns a pool that has completed one task, after an event loop has run the action and had to wait for the pool's lock. */
@@ -64,7 +98,9 @@ class AllowedBlockingCallsTests {
         AtomicReference<@Nullable LockHoldingThread> first = new AtomicReference<>();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(2, 2, 1, TimeUnit.HOURS, new LinkedBlockingQueue<>(), work -> {
             LockHoldingThread thread = new LockHoldingThread(work);
-            return first.compareAndSet(null, thread) ? thread : new Thread(work);
+            Thread chosen = first.compareAndSet(null, thread) ? thread : new Thread(work);
+            chosen.setDaemon(true);
+            return chosen;
         });
         pool.execute(() -> {});
         LockHoldingThread holding = first.get();

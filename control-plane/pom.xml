@@ -314,6 +314,8 @@
       <id>boot4</id>
       <properties>
         <skipTests>false</skipTests>
+        <!-- The program is shipped on Spring Boot 3.5, where its simulations and crashes are tested. -->
+        <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>
   </profiles>

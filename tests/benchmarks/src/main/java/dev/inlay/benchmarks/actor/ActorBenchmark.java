@@ -6,6 +6,7 @@ import dev.inlay.benchmarks.load.Driver;
 import dev.inlay.benchmarks.load.Entrant;
 import dev.inlay.benchmarks.load.Operation;
 import dev.inlay.benchmarks.load.SidecarEntrant;
+import dev.inlay.benchmarks.rig.Callbacks;
 import dev.inlay.benchmarks.rig.HttpApiClient;
 import dev.inlay.benchmarks.rig.HttpApplication;
 import dev.inlay.benchmarks.rig.Manifests;
@@ -89,13 +90,11 @@ public final class ActorBenchmark {
         byte[] start = Payloads.utf8("[{\"operation\":\"upsert\",\"request\":{\"key\":\"cart\",\"value\":");
         byte[] end = Payloads.utf8("}}]");
         CompletableFuture<HttpApiClient> api = new CompletableFuture<>();
-        HttpApplication application = rig.own(new HttpApplication(0, routes -> routes.get(
-                        "/dapr/config", HttpApplication.json("{\"entities\":[\"" + CartActor.TYPE + "\"]}"))
-                .get("/healthz", HttpApplication.json(""))
-                .delete("/actors/{type}/{id}", HttpApplication.json(""))
-                .put("/actors/{type}/{id}/method/add", HttpApplication.json((request, item) -> api.join()
-                        .post(actors + request.param("id") + "/state", start, CART, end)
-                        .thenReturn(CART)))));
+        HttpApplication application =
+                rig.own(new HttpApplication(0, routes -> Callbacks.hostActors(routes, List.of(CartActor.TYPE))
+                        .put("/actors/{type}/{id}/method/add", HttpApplication.json((request, item) -> api.join()
+                                .post(actors + request.param("id") + "/state", start, CART, end)
+                                .thenReturn(CART)))));
         Daprd sidecar = rig.sidecar(
                 program,
                 Daprd.withAppId(appId)

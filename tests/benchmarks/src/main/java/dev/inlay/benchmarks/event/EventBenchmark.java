@@ -6,6 +6,7 @@ import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
 import dev.inlay.benchmarks.load.Entrant;
 import dev.inlay.benchmarks.load.SidecarEntrant;
+import dev.inlay.benchmarks.rig.Callbacks;
 import dev.inlay.benchmarks.rig.Embedded;
 import dev.inlay.benchmarks.rig.HttpApiClient;
 import dev.inlay.benchmarks.rig.HttpApplication;
@@ -71,8 +72,7 @@ public final class EventBenchmark {
 
     /** Each contender has a topic of its own, or it would receive the events of the others. */
     private static String subscriptions(String topic) {
-        return "[{\"pubsubname\": \"%s\", \"topic\": \"%s\", \"route\": \"/%s\"}]"
-                .formatted(Manifests.PUBSUB, topic, METHOD);
+        return Callbacks.subscriptions(List.of(topic), "/" + METHOD);
     }
 
     private static Entrant sidecar(Rig rig, String name, Path program, String manifest) throws IOException {

@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.growth;
 
+import dev.inlay.benchmarks.rig.Callbacks;
 import dev.inlay.benchmarks.rig.HttpApiClient;
 import dev.inlay.benchmarks.rig.HttpApplication;
 import dev.inlay.benchmarks.rig.Manifests;
@@ -43,11 +44,8 @@ final class ActorHosts {
      * @param more routes of the application that precede the others
      */
     Host start(List<String> types, Consumer<HttpServerRoutes> more) throws IOException {
-        String configuration = "{\"entities\":[\"" + String.join("\",\"", types) + "\"]}";
-        HttpApplication application = rig.own(new HttpApplication(
-                0, more.andThen(routes -> routes.get("/dapr/config", HttpApplication.json(configuration))
-                        .get("/healthz", HttpApplication.json(""))
-                        .delete("/actors/{type}/{id}", HttpApplication.json(""))
+        HttpApplication application =
+                rig.own(new HttpApplication(0, more.andThen(routes -> Callbacks.hostActors(routes, types)
                         .put("/actors/{type}/{id}/method/call", HttpApplication.json("1")))));
         Daprd.Builder sidecar = Daprd.withAppId("actors").resource(store).appPort(application.port());
         flags.forEach(sidecar::flag);

@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.growth;
 
+import dev.inlay.benchmarks.rig.Callbacks;
 import dev.inlay.benchmarks.rig.HttpApplication;
 import dev.inlay.benchmarks.rig.Manifests;
 import dev.inlay.benchmarks.rig.Redis;
@@ -20,9 +21,9 @@ final class Backlog implements Trial {
 
     Backlog(Rig rig, Path program) throws IOException {
         Redis redis = rig.own(new Redis());
-        HttpApplication application = rig.own(new HttpApplication(
-                0, routes -> routes.get("/dapr/subscribe", HttpApplication.json(Streams.subscriptions(TOPICS)))
-                        .post("/events", HttpApplication.json((request, event) -> events.add(Streams.id(event))))));
+        HttpApplication application = rig.own(new HttpApplication(0, routes -> routes.get(
+                        "/dapr/subscribe", HttpApplication.json(Callbacks.subscriptions(TOPICS, "/events")))
+                .post("/events", HttpApplication.json((request, event) -> events.add(Streams.id(event))))));
         streams = rig.own(new Streams(redis));
         sidecar = rig.sidecar(
                 program,

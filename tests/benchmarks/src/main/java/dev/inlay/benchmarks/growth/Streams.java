@@ -1,6 +1,5 @@
 package dev.inlay.benchmarks.growth;
 
-import dev.inlay.benchmarks.rig.Manifests;
 import dev.inlay.benchmarks.rig.Payloads;
 import dev.inlay.benchmarks.rig.Redis;
 import io.lettuce.core.RedisClient;
@@ -13,7 +12,6 @@ import io.lettuce.core.codec.StringCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Adds events to the streams of a Redis without a sidecar. */
 final class Streams implements AutoCloseable {
@@ -63,13 +61,5 @@ final class Streams implements AutoCloseable {
                 .findFirst()
                 .orElseThrow()
                 .group(1);
-    }
-
-    /** Returns the response to {@code /dapr/subscribe} of an application that gets these topics at {@code /events}. */
-    static String subscriptions(List<String> topics) {
-        return topics.stream()
-                .map(topic -> "{\"pubsubname\":\"%s\",\"topic\":\"%s\",\"route\":\"/events\"}"
-                        .formatted(Manifests.PUBSUB, topic))
-                .collect(Collectors.joining(",", "[", "]"));
     }
 }

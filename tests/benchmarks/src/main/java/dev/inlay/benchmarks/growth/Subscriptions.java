@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.growth;
 
+import dev.inlay.benchmarks.rig.Callbacks;
 import dev.inlay.benchmarks.rig.HttpApplication;
 import dev.inlay.benchmarks.rig.Manifests;
 import dev.inlay.benchmarks.rig.Payloads;
@@ -43,7 +44,7 @@ final class Subscriptions implements Trial {
         HttpApplication application = rig.own(
                 new HttpApplication(0, routes -> routes.get("/dapr/subscribe", HttpApplication.json((request, body) -> {
                             asked.complete(System.nanoTime());
-                            return Mono.just(Payloads.utf8(Streams.subscriptions(topics)));
+                            return Mono.just(Payloads.utf8(Callbacks.subscriptions(topics, "/events")));
                         }))
                         .post("/events", HttpApplication.json((request, event) -> events.add(Streams.id(event))))));
         // Each subscription of daprd occupies a connection of its pool.

@@ -8,8 +8,10 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** Stands between a client and a server on the loopback interface, to break or hold up their connection. */
 @InternalApi
@@ -21,6 +23,7 @@ public final class TcpProxy implements Closeable {
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private volatile boolean silent;
     private volatile OutputStream copy = OutputStream.nullOutputStream();
+    private volatile UnaryOperator<byte[]> requests = UnaryOperator.identity();
 
     private TcpProxy(ServerSocket listener, int target) {
         this.listener = listener;
@@ -68,6 +71,11 @@ public final class TcpProxy implements Closeable {
     /** Writes the bytes of both directions to this stream, too, from now on. It must be thread-safe. */
     public void copyTo(OutputStream stream) {
         copy = stream;
+    }
+
+    /** From now on the server gets what this function makes of the bytes of each read. It may block, and must be thread-safe. */
+    public void alterRequests(UnaryOperator<byte[]> change) {
+        requests = change;
     }
 
     /** Ends {@link #swallowReplies()}. */
@@ -118,7 +126,9 @@ public final class TcpProxy implements Closeable {
             int count;
             while ((count = in.read(buffer)) >= 0) {
                 copy.write(buffer, 0, count);
-                if (!(replies && (silent || silenced.contains(from)))) {
+                if (!replies) {
+                    out.write(requests.apply(Arrays.copyOf(buffer, count)));
+                } else if (!silent && !silenced.contains(from)) {
                     out.write(buffer, 0, count);
                 }
             }

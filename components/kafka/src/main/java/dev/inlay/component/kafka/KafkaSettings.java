@@ -220,10 +220,9 @@ final class KafkaSettings {
         Long retries = metadata.number("producerRetryMax");
         boolean isIdempotent = acks.equals("all") && (retries == null || retries > 0);
         properties.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, isIdempotent);
-        if (!isIdempotent) {
-            // A repeated batch would land behind the next one.
-            properties.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
-        }
+        // A retried batch would land behind the next one. Idempotence does not help with a producer's first batch in a
+        // partition: the broker accepts the second one, and then refuses the first for good (KAFKA-14312).
+        properties.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         if (retries != null) {
             properties.put(ProducerConfig.RETRIES_CONFIG, Math.toIntExact(retries));
         }

@@ -43,19 +43,18 @@ final class ResourceStream implements ResourceCache.Listener {
     }
 
     /**
-     * The changes from the subscription on.
+     * The changes from the subscription on. The listener is removed before the subscriber sees the end.
      *
      * @param message converts a change to a message; may block
      */
     <T> Flux<T> of(ResourceCache resources, ResourceKind kind, BiFunction<ResourceKind, ResourceChange, T> message) {
-        return Flux.defer(() -> {
-            Disposable listening = resources.addListener(kind, this);
-            return sink.asFlux()
-                    // Prefetch one at a time: the remaining changes stay in the buffer above, whose size is limited.
-                    .publishOn(Schedulers.boundedElastic(), 1)
-                    .map(change -> message.apply(kind, change))
-                    .doFinally(end -> listening.dispose());
-        });
+        return Flux.using(
+                () -> resources.addListener(kind, this),
+                listening -> sink.asFlux()
+                        // Prefetch one at a time: the remaining changes stay in the buffer, whose size is limited.
+                        .publishOn(Schedulers.boundedElastic(), 1)
+                        .map(change -> message.apply(kind, change)),
+                Disposable::dispose);
     }
 
     @Override

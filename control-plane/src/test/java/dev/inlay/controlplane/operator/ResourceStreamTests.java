@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
 /** Streams to slow readers and other namespaces. */
@@ -26,8 +28,11 @@ class ResourceStreamTests {
         ResourceCache resources =
                 new ResourceCache(client, "", Duration.ZERO, new Readiness(TimeSource.system()), TimeSource.system());
         ResourceStream stream = new ResourceStream("lab", "app", all -> true);
+        AtomicInteger listenersAtEnd = new AtomicInteger(-1);
+        Flux<ResourceChange> changes = stream.of(resources, ResourceKind.COMPONENT, (kind, change) -> change)
+                .doOnError(error -> listenersAtEnd.set(resources.listenerCount(ResourceKind.COMPONENT)));
 
-        StepVerifier.create(stream.of(resources, ResourceKind.COMPONENT, (kind, change) -> change), 0)
+        StepVerifier.create(changes, 0)
                 .then(() -> {
                     assertThat(resources.listenerCount(ResourceKind.COMPONENT)).isEqualTo(1);
                     // One change is prefetched and ten are buffered, so further changes overflow the buffer.
@@ -38,7 +43,7 @@ class ResourceStreamTests {
                 .expectError(TooSlowException.class)
                 .verify(Duration.ofSeconds(10));
 
-        assertThat(resources.listenerCount(ResourceKind.COMPONENT)).isZero();
+        assertThat(listenersAtEnd).hasValue(0);
     }
 
     @Test

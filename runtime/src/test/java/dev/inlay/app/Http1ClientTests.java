@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -55,9 +56,12 @@ class Http1ClientTests {
         loops.disposeLater(Duration.ZERO, LIMIT).block(LIMIT);
     }
 
+    private URI target() {
+        return URI.create("http://127.0.0.1:" + application.getLocalPort());
+    }
+
     private CompletableFuture<InvokeResponse> send(InvokeRequest request) {
-        URI target = URI.create("http://127.0.0.1:" + application.getLocalPort());
-        return connections.exchange(target, request).timeout(LIMIT).toFuture();
+        return connections.exchange(target(), request).timeout(LIMIT).toFuture();
     }
 
     private Socket accept() throws IOException {
@@ -183,6 +187,30 @@ class Http1ClientTests {
 
             assertThat(large.join().headers().first("set-cookie")).hasSize(60_000);
             assertThatThrownBy(tooLarge::join).hasMessageContaining("larger than 65536 bytes");
+        }
+    }
+
+    /** As with a timeout that ends at that moment: nobody will read the body. */
+    @Test
+    void aCancellationWhileTheResponseIsEmittedClosesTheConnection() throws IOException {
+        CompletableFuture<Void> emitting = new CompletableFuture<>();
+        Disposable caller = connections
+                .exchange(target(), POST)
+                .doOnNext(response -> {
+                    emitting.complete(null);
+                    synchronized (this) {
+                        // Waits for the cancellation, in the only way that BlockHound accepts.
+                    }
+                })
+                .subscribe();
+        try (Socket socket = accept()) {
+            synchronized (this) {
+                answer(socket, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nx\r\n");
+                assertThat(emitting).succeedsWithin(LIMIT);
+                caller.dispose();
+            }
+
+            assertThat(socket.getInputStream().read()).isNegative();
         }
     }
 

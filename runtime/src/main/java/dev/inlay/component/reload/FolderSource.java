@@ -26,7 +26,7 @@ public final class FolderSource implements ManifestSource {
     private final List<Path> configPaths;
     private final ResourceLoader loader;
     private final TimeSource time;
-    private volatile @Nullable Manifests initial;
+    private volatile @Nullable Manifests last;
     private volatile @Nullable FolderWatcher watcher;
 
     /**
@@ -53,21 +53,32 @@ public final class FolderSource implements ManifestSource {
      */
     public Manifests readAll() {
         Manifests all = Manifests.read(app, resourcesPaths, configPaths);
-        initial = all;
+        last = all;
         return all;
     }
 
+    /** A change counts when two readings agree on it, because any reading may meet a file that is half written. */
     @Override
     public Mono<Manifests> read() {
-        return Mono.fromCallable(() -> {
-                    FolderWatcher current = watcher;
-                    if (current != null) {
-                        current.updateFolders();
-                    }
-                    Manifests loaded = initial;
-                    return loaded == null ? readAll() : loaded.withResources(loader.load(resourcesPaths));
-                })
-                .subscribeOn(Schedulers.boundedElastic());
+        return Mono.defer(() -> readUntilUnchanged(last)).doOnNext(stable -> last = stable);
+    }
+
+    private Mono<Manifests> readUntilUnchanged(@Nullable Manifests previous) {
+        return Mono.fromCallable(() -> readAgain(previous))
+                .subscribeOn(Schedulers.boundedElastic())
+                .flatMap(present -> previous == null
+                                || ResourceChange.between(previous.all(), present.all())
+                                        .isEmpty()
+                        ? Mono.just(present)
+                        : Mono.delay(QUIET_PERIOD, time.scheduler()).then(readUntilUnchanged(present)));
+    }
+
+    private Manifests readAgain(@Nullable Manifests previous) {
+        FolderWatcher current = watcher;
+        if (current != null) {
+            current.updateFolders();
+        }
+        return previous == null ? readAll() : previous.withResources(loader.load(resourcesPaths));
     }
 
     @Override

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.inlay</groupId>
     <artifactId>inlay-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>inlay-bom</artifactId>
@@ -164,25 +164,14 @@
         <!-- Without the parent: whoever imports this would get its version of Spring Boot as well. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.0</version>
         <configuration>
           <flattenMode>bom</flattenMode>
-          <updatePomFile>true</updatePomFile>
-          <outputDirectory>${project.build.directory}</outputDirectory>
           <pomElements>
             <dependencies>remove</dependencies>
             <properties>remove</properties>
             <profiles>remove</profiles>
           </pomElements>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>flatten</goal>
-            </goals>
-            <phase>package</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.inlay</groupId>
     <artifactId>inlay-guest-applications</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>inlay-guest-reactive</artifactId>
   <name>Inlay :: guest applications :: reactive</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.inlay</groupId>
     <artifactId>inlay-startup-applications</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>inlay-startup-plain</artifactId>
   <name>Inlay :: tests :: startup-applications :: plain</name>

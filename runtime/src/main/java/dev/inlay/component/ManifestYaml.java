@@ -1,18 +1,17 @@
 package dev.inlay.component;
 
 import dev.inlay.internal.yaml.YamlLimits;
+import dev.inlay.internal.yaml.YamlText;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.BaseConstructor;
 import org.yaml.snakeyaml.constructor.ConstructorException;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
@@ -34,12 +33,13 @@ final class ManifestYaml {
 
     private ManifestYaml() {}
 
-    /** Creates a parser. Not thread-safe. */
-    static Yaml create() {
+    /** Returns what reads the documents of the text, one after the other. Not thread-safe. */
+    static BaseConstructor documents(String text) {
         LoaderOptions limits = options();
-        DumperOptions unused = new DumperOptions();
-        return new Yaml(
-                new JsonTypesConstructor(limits), new Representer(unused), unused, limits, new JsonTypesResolver());
+        BaseConstructor documents = new JsonTypesConstructor(limits);
+        documents.setAllowDuplicateKeys(false);
+        documents.setComposer(YamlText.nodes(text, new JsonTypesResolver(), limits));
+        return documents;
     }
 
     /** The limits of one file, to be checked before it is parsed. */
@@ -49,7 +49,6 @@ final class ManifestYaml {
 
     private static LoaderOptions options() {
         LoaderOptions limits = new LoaderOptions();
-        limits.setAllowDuplicateKeys(false);
         limits.setAllowRecursiveKeys(false);
         limits.setMaxAliasesForCollections(MAX_ALIASES);
         limits.setNestingDepthLimit(MAX_NESTING);

@@ -5,9 +5,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.constructor.BaseConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -58,10 +57,9 @@ final class YamlDocuments {
         int count = 0;
         try {
             limits.check(chunk.text());
-            Iterator<@Nullable Object> parsed =
-                    ManifestYaml.create().loadAll(chunk.text()).iterator();
-            while (parsed.hasNext()) {
-                Object content = parsed.next();
+            BaseConstructor parsed = ManifestYaml.documents(chunk.text());
+            while (parsed.checkData()) {
+                Object content = parsed.getData();
                 if (content != null) {
                     documents.add(new Document(new ResourceSource(location, firstNumber + count), content));
                 }

@@ -1,13 +1,11 @@
 package dev.inlay.internal.yaml;
 
-import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
@@ -17,6 +15,8 @@ import org.yaml.snakeyaml.events.DocumentStartEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Refuses YAML that would take far more memory or time than its length suggests. SnakeYAML counts only the aliases of
@@ -76,7 +76,9 @@ public final class YamlLimits {
     public static @Nullable Object load(String text) {
         LoaderOptions options = new LoaderOptions();
         new YamlLimits(options).check(text);
-        return new Yaml(new SafeConstructor(options)).load(text);
+        SafeConstructor constructor = new SafeConstructor(options);
+        constructor.setComposer(YamlText.nodes(text, new Resolver(), options));
+        return constructor.getSingleData(Object.class);
     }
 
     /**
@@ -87,8 +89,9 @@ public final class YamlLimits {
      */
     public void check(String text) {
         try {
-            for (Event event : new Yaml(options).parse(new StringReader(text))) {
-                count(event);
+            Parser events = YamlText.events(text, options);
+            while (events.peekEvent() != null) {
+                count(events.getEvent());
                 if (open.size() > options.getNestingDepthLimit() + 1) {
                     return; // The loader gets no further.
                 }

@@ -2,16 +2,15 @@ package dev.inlay.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.peer.TestIdentity;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -97,8 +96,8 @@ class AppPortTests {
     }
 
     @Test
-    void anyCertificateOfTheApplicationIsAccepted(@TempDir Path folder) throws Exception {
-        TcpSslContextSpec ssl = TcpSslContextSpec.forServer(SelfSigned.create(folder));
+    void anyCertificateOfTheApplicationIsAccepted() throws Exception {
+        TcpSslContextSpec ssl = TcpSslContextSpec.forServer(TestIdentity.ofAnotherHost());
         DisposableServer server = TcpServer.create()
                 .host("127.0.0.1")
                 .port(0)

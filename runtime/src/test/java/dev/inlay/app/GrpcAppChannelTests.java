@@ -11,6 +11,7 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MessageTooLargeException;
+import dev.inlay.peer.TestIdentity;
 import dev.inlay.time.TimeSource;
 import io.dapr.v1.AppCallbackGrpc;
 import io.dapr.v1.CommonProtos.HTTPExtension;
@@ -25,7 +26,6 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -39,7 +39,6 @@ import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.Disposable;
@@ -325,8 +324,8 @@ class GrpcAppChannelTests {
     }
 
     @Test
-    void callsOverTlsAcceptAnyCertificate(@TempDir Path folder) throws Exception {
-        KeyManagerFactory keys = SelfSigned.create(folder);
+    void callsOverTlsAcceptAnyCertificate() throws Exception {
+        KeyManagerFactory keys = TestIdentity.ofAnotherHost();
         try (GrpcApplication secure = new GrpcApplication(
                 TlsServerCredentials.newBuilder()
                         .keyManager(keys.getKeyManagers())

@@ -12,10 +12,10 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageFilter;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.peer.TestIdentity;
 import dev.inlay.time.TimeSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -26,7 +26,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.reactivestreams.Publisher;
@@ -148,8 +147,8 @@ class HttpAppChannelTests {
     }
 
     @Test
-    void callsOverTlsAcceptAnyCertificate(@TempDir Path folder) throws Exception {
-        Http11SslContextSpec ssl = Http11SslContextSpec.forServer(SelfSigned.create(folder));
+    void callsOverTlsAcceptAnyCertificate() throws Exception {
+        Http11SslContextSpec ssl = Http11SslContextSpec.forServer(TestIdentity.ofAnotherHost());
         int port = serve(server -> server.secure(spec -> spec.sslContext(ssl)), HttpAppChannelTests::echo);
         expectOrderResponse(connect(port, AppOptions.Protocol.HTTPS, null, null).channel());
     }

@@ -26,7 +26,6 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -37,7 +36,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Flux;
@@ -55,9 +53,6 @@ class HttpEndpointTests {
     private final Deque<DisposableServer> servers = new ArrayDeque<>();
     private final AtomicInteger failuresOfVault = new AtomicInteger();
     private final ComponentRegistry registry = registry();
-
-    @TempDir
-    Path folder;
 
     @AfterEach
     void closeAll() {
@@ -241,8 +236,8 @@ class HttpEndpointTests {
 
     @Test
     void theCertificatesInTheManifestAreUsed() throws Exception {
-        TestIdentity server = TestIdentity.create(folder);
-        TestIdentity client = TestIdentity.create(folder);
+        TestIdentity server = TestIdentity.create();
+        TestIdentity client = TestIdentity.create();
         Http11SslContextSpec tls = Http11SslContextSpec.forServer(stream(server.certificate()), stream(server.key()))
                 .configure(context ->
                         context.trustManager(stream(client.certificate())).clientAuth(ClientAuth.REQUIRE));

@@ -27,7 +27,6 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
@@ -63,9 +61,9 @@ class AuthenticatedCallerTests {
     private PeerAddress address;
 
     @BeforeAll
-    static void createCertificates(@TempDir Path folder) throws Exception {
-        own = TestIdentity.create(folder);
-        shop = TestIdentity.create(folder, "uri:spiffe://public/ns/shops/web");
+    static void createCertificates() throws Exception {
+        own = TestIdentity.create();
+        shop = TestIdentity.create("spiffe://public/ns/shops/web");
     }
 
     @BeforeEach

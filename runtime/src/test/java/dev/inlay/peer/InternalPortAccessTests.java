@@ -32,7 +32,6 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,7 +39,6 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.LoopResources;
 
@@ -55,9 +53,6 @@ class InternalPortAccessTests {
     private final List<String> calls = new ArrayList<>();
     private final Deque<Runnable> closers = new ArrayDeque<>();
 
-    @TempDir
-    Path folder;
-
     @AfterEach
     void closeAll() {
         closers.forEach(Runnable::run);
@@ -66,9 +61,9 @@ class InternalPortAccessTests {
 
     @Test
     void theCallerIsIdentifiedByItsCertificate() throws Exception {
-        TestIdentity server = TestIdentity.create(folder);
-        TestIdentity shop = TestIdentity.create(folder, "uri:https://example.com", "uri:" + SHOP);
-        TestIdentity other = TestIdentity.create(folder);
+        TestIdentity server = TestIdentity.create();
+        TestIdentity shop = TestIdentity.create("https://example.com", SHOP.toString());
+        TestIdentity other = TestIdentity.create();
         AccessControl onlyTheShop = (caller, operation, verb) -> SHOP.equals(caller);
         PeerAddress address = serve(onlyTheShop, server.trusting(shop, other));
 

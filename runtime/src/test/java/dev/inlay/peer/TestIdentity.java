@@ -1,6 +1,7 @@
 package dev.inlay.peer;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.identity.KeyAlgorithm;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsChannelCredentials;
@@ -9,69 +10,77 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
+import java.util.Date;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import javax.net.ssl.KeyManagerFactory;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralNamesBuilder;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A self-signed certificate for 127.0.0.1 with its key, created with the JDK's keytool.
+ * A self-signed certificate for 127.0.0.1 with its key.
  *
  * @param certificate PEM text
  * @param key PEM text, PKCS#8
  */
 public record TestIdentity(String certificate, String key) {
 
-    private static final String PASSWORD = "changeit";
+    private static final Duration VALIDITY = Duration.ofDays(2);
+    private static final AtomicInteger COUNT = new AtomicInteger();
 
-    /** Creates an identity with further alternative names, as {@code uri:spiffe://public/ns/default/shop}. */
-    public static TestIdentity create(Path folder, String... names) throws Exception {
-        Path file = Files.createTempFile(folder, "identity", ".p12");
-        Files.delete(file);
-        String alternatives = "SAN=ip:127.0.0.1"
-                + Arrays.stream(names).map(name -> "," + name).collect(Collectors.joining());
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        "own",
-                        "-keyalg",
-                        "EC",
-                        "-dname",
-                        "CN=" + file.getFileName(),
-                        "-ext",
-                        alternatives,
-                        "-validity",
-                        "2",
-                        "-storetype",
-                        "PKCS12",
-                        "-keystore",
-                        file.toString(),
-                        "-storepass",
-                        PASSWORD)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (!keytool.waitFor(30, TimeUnit.SECONDS) || keytool.exitValue() != 0) {
-            throw new IOException("keytool made no certificate: " + output);
+    /** Creates an identity with URIs as further alternative names, as {@code spiffe://public/ns/default/shop}. */
+    public static TestIdentity create(String... uris) throws Exception {
+        KeyPair keys = KeyAlgorithm.ECDSA.generate();
+        X500Name name = new X500Name("CN=identity-" + COUNT.incrementAndGet());
+        GeneralNamesBuilder names =
+                new GeneralNamesBuilder().addName(new GeneralName(GeneralName.iPAddress, "127.0.0.1"));
+        for (String uri : uris) {
+            names.addName(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
         }
-        return read(file);
+        byte[] certificate = selfSigned(keys, name, names.build()).getEncoded();
+        return new TestIdentity(
+                pem("CERTIFICATE", certificate),
+                pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
     }
 
-    private static TestIdentity read(Path file) throws IOException, GeneralSecurityException {
+    /** Returns the keys of a server whose certificate is not for its host. */
+    public static KeyManagerFactory ofAnotherHost() throws Exception {
+        KeyPair keys = KeyAlgorithm.ECDSA.generate();
+        String host = "orders.example.com";
+        X509Certificate certificate = selfSigned(
+                keys, new X500Name("CN=" + host), new GeneralNames(new GeneralName(GeneralName.dNSName, host)));
+        char[] password = "changeit".toCharArray();
         KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(file)) {
-            store.load(in, PASSWORD.toCharArray());
-        }
-        return new TestIdentity(
-                pem("CERTIFICATE", store.getCertificate("own").getEncoded()),
-                pem("PRIVATE KEY", store.getKey("own", PASSWORD.toCharArray()).getEncoded()));
+        store.load(null, password);
+        store.setKeyEntry("server", keys.getPrivate(), password, new X509Certificate[] {certificate});
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(store, password);
+        return managers;
+    }
+
+    private static X509Certificate selfSigned(KeyPair keys, X500Name name, GeneralNames alternatives) throws Exception {
+        Instant now = Instant.now();
+        X509CertificateHolder signed = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, Date.from(now), Date.from(now.plus(VALIDITY)), name, keys.getPublic())
+                .addExtension(Extension.subjectAlternativeName, false, alternatives)
+                .build(new JcaContentSignerBuilder(KeyAlgorithm.ECDSA.signature()).build(keys.getPrivate()));
+        return new JcaX509CertificateConverter().getCertificate(signed);
     }
 
     private static String pem(String type, byte[] content) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class CodeBlockTests {
 
     private static final Pattern PREAMBLE = Pattern.compile("(?m)^(import|package) .*;$");
+    private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
     private static final Pattern MODULE = Pattern.compile("(?s)</parent>\\s*<artifactId>([^<]+)");
     private static final Pattern DEPENDENCY =
             Pattern.compile("dev\\.inlay(?::|</groupId>\\s*<artifactId>)(inlay-[a-z0-9-]+)");
@@ -25,11 +26,14 @@ class CodeBlockTests {
         static JavaCode of(String text) {
             Set<String> preamble =
                     PREAMBLE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
-            return new JavaCode(preamble, PREAMBLE.matcher(text).replaceAll("").replaceAll("\\s", ""));
+            return new JavaCode(
+                    preamble,
+                    WHITE_SPACE.matcher(PREAMBLE.matcher(text).replaceAll("")).replaceAll(""));
         }
 
-        boolean contains(JavaCode part) {
-            return rest.contains(part.rest) && preamble.containsAll(part.preamble);
+        boolean isIn(List<JavaCode> sources) {
+            return sources.stream()
+                    .anyMatch(source -> source.preamble.containsAll(preamble) && source.rest.contains(rest));
         }
     }
 
@@ -44,7 +48,7 @@ class CodeBlockTests {
         assertThat(blocks).isNotEmpty();
         assertThat(blocks)
                 .as("blocks that are in no source file (write them in tests/documentation first)")
-                .filteredOn(block -> sources.stream().noneMatch(source -> source.contains(JavaCode.of(block.code()))))
+                .filteredOn(block -> !JavaCode.of(block.code()).isIn(sources))
                 .isEmpty();
     }
 

@@ -63,8 +63,10 @@ class SqliteNameResolverTests {
 
         for (int seconds = 0; seconds < 60; seconds++) {
             clock.advanceTimeBy(Duration.ofSeconds(1));
-            Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> await(client.resolve("order-service", ""))
-                    .contains(ADDRESS));
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(Duration.ofSeconds(5))
+                    .until(() -> await(client.resolve("order-service", "")).contains(ADDRESS));
         }
     }
 

@@ -14,6 +14,8 @@ import org.xml.sax.SAXException;
 /** The {@code pom.xml} of a module as it is written, without what it inherits and without profiles. */
 record Pom(Path folder, Node project) {
 
+    static final String REVISION = "${revision}";
+
     static Pom of(Path folder) {
         try {
             return new Pom(
@@ -32,7 +34,7 @@ record Pom(Path folder, Node project) {
     }
 
     String version() {
-        return text(project, "version");
+        return text(project, "version").replace(REVISION, property("revision"));
     }
 
     boolean hasJar() {

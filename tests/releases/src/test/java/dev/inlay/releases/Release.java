@@ -1,17 +1,22 @@
 package dev.inlay.releases;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A commit that users got. Its libraries are built once, and kept in {@code target}. */
+/** A commit that users got. Its libraries are built once, and kept in the user's cache folder for all clones. */
 final class Release {
 
     static final Path MODULE = SourceTree.ROOT.resolve("tests/releases");
@@ -20,6 +25,10 @@ final class Release {
 
     /** The first releases run it in every build. It changes no class, and takes most of the compiler's time. */
     private static final Pattern ERROR_PRONE = Pattern.compile("<arg>-Xplugin:ErrorProne [^<]*</arg>");
+
+    private static final Path CACHE = Path.of(
+            Objects.requireNonNullElse(System.getenv("XDG_CACHE_HOME"), System.getProperty("user.home") + "/.cache"),
+            "inlay/releases");
 
     private static final List<Release> ALL = read();
 
@@ -57,12 +66,17 @@ final class Release {
     /** The files of the commit, with the jars of its libraries. */
     SourceTree sources() throws IOException {
         if (sources == null) {
-            Path root = folder().resolve("sources");
-            Path marker = folder().resolve("built");
-            if (!Files.exists(marker)) {
-                export(root);
-                build(new SourceTree(root));
-                Files.createFile(marker);
+            Path folder = Files.createDirectories(CACHE).resolve(commit);
+            Path root = folder.resolve("sources");
+            Path marker = folder.resolve("built");
+            // The tests of another clone may be building it.
+            try (FileChannel lock = FileChannel.open(CACHE.resolve("lock"), CREATE, WRITE)) {
+                lock.lock();
+                if (!Files.exists(marker)) {
+                    export(Folders.recreate(folder), root);
+                    build(new SourceTree(root));
+                    Files.createFile(marker);
+                }
             }
             sources = new SourceTree(root);
         }
@@ -72,18 +86,14 @@ final class Release {
     /** The libraries as the users of this release got them. */
     Repository repository() throws IOException {
         if (repository == null) {
-            repository = Repository.of(sources(), folder(), Application.of(this, false));
+            repository = Repository.of(
+                    sources(), MODULE.resolve("target/releases").resolve(toString()), Application.of(this, false));
         }
         return repository;
     }
 
-    Path folder() {
-        return MODULE.resolve("target/releases").resolve(toString());
-    }
-
-    private void export(Path root) throws IOException {
-        Folders.recreate(folder());
-        Path archive = folder().resolve("sources.zip");
+    private void export(Path folder, Path root) throws IOException {
+        Path archive = folder.resolve("sources.zip");
         Commands.Result git =
                 Commands.run(SourceTree.ROOT, List.of("git", "archive", "--output", archive.toString(), commit));
         if (git.exitCode() != 0) {

@@ -117,7 +117,11 @@ final class Repository {
         for (Pom module : tree.published()) {
             Path pom = file(module.artifactId(), ".pom");
             Files.createDirectories(pom.getParent());
-            Files.copy(module.folder().resolve("pom.xml"), pom);
+            // As the phase install does.
+            Files.writeString(
+                    pom,
+                    Files.readString(module.folder().resolve("pom.xml"))
+                            .replace(Pom.REVISION, tree.parent().version()));
             if (module.hasJar()) {
                 Path jar = jar(module.artifactId());
                 Path packaged = module.folder().resolve("target").resolve(jar.getFileName());

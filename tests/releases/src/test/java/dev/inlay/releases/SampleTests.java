@@ -11,9 +11,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The samples and the examples in the guides of each release run with the libraries of the working tree. */
 class SampleTests {
+
+    /** Compiled against the working tree, most programs get the same class files again. Those need not run twice. */
+    private static final Set<String> PASSED = new HashSet<>();
 
     @TempDir
     Path home;
@@ -41,10 +48,34 @@ class SampleTests {
     @ParameterizedTest
     @MethodSource("releases")
     void anOrderOfTheClientIsStoredAndReadBack(Release release, Compiled compiled) throws Exception {
-        try (ChildProcess orders =
-                        start(release, compiled, Application.ORDER_SERVICE, "order.OrderServiceApplication");
-                ChildProcess client =
-                        start(release, compiled, Application.CLIENT_SERVICE, "client.ClientServiceApplication")) {
+        List<Path> orderService = compile(release, compiled, Application.ORDER_SERVICE);
+        List<Path> clientService = compile(release, compiled, Application.CLIENT_SERVICE);
+        String program = release + classFiles();
+        if (!PASSED.contains(program)) {
+            runSamples(orderService, clientService);
+            PASSED.add(program);
+        }
+    }
+
+    private List<Path> compile(Release release, Compiled compiled, String name) throws IOException {
+        return Application.of(release, name)
+                .compile(compiled, home.resolve("classes").resolve(name));
+    }
+
+    /** Returns a digest of all that this test has compiled. */
+    private String classFiles() throws Exception {
+        List<Path> files = Folders.files(home.resolve("classes"), ".class");
+        assertThat(files).isNotEmpty();
+        MessageDigest digest = MessageDigest.getInstance("SHA-256");
+        for (Path file : files) {
+            digest.update(Files.readAllBytes(file));
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private void runSamples(List<Path> orderService, List<Path> clientService) throws Exception {
+        try (ChildProcess orders = start(orderService, "order.OrderServiceApplication");
+                ChildProcess client = start(clientService, "client.ClientServiceApplication")) {
             String port = await(orders, "started on port (\\d+)");
             await(client, "Order (\\d+) was accepted");
 
@@ -57,13 +88,12 @@ class SampleTests {
         }
     }
 
-    private ChildProcess start(Release release, Compiled compiled, String name, String main) throws IOException {
-        List<Path> classPath = Application.of(release, name).compile(compiled, home.resolve(name));
+    private ChildProcess start(List<Path> classPath, String main) throws IOException {
         return ChildProcess.start(
                 Commands.java(
                         home, classPath, "dev.inlay.samples." + main, "--server.port=0", "--server.address=127.0.0.1"),
                 Map.of(),
-                home.resolve(name + ".log"));
+                home.resolve(main + ".log"));
     }
 
     /** Waits for a line, and returns the group of the pattern. */
@@ -82,15 +112,22 @@ class SampleTests {
 
     @ParameterizedTest
     @MethodSource("releasesWithCompiledGuides")
-    void theExamplesOfTheGuidesPassTheirTests(Release release, Compiled compiled) throws IOException {
-        Application guides = Application.of(release, Application.GUIDES);
-        Path classes = Files.createDirectory(home.resolve("classes"));
+    void theExamplesOfTheGuidesPassTheirTests(Release release, Compiled compiled) throws Exception {
+        List<Path> classPath = compile(release, compiled, Application.GUIDES);
+        String program = release + classFiles();
+        if (!PASSED.contains(program)) {
+            runGuides(Application.of(release, Application.GUIDES), classPath);
+            PASSED.add(program);
+        }
+    }
+
+    private void runGuides(Application guides, List<Path> classPath) throws IOException {
         List<String> command = Commands.java(
                 home,
-                guides.compile(compiled, classes),
+                classPath,
                 "org.junit.platform.console.ConsoleLauncher",
                 "execute",
-                "--scan-class-path=" + classes,
+                "--scan-class-path=" + classPath.get(0),
                 // The tests in this package itself check the pages.
                 "--exclude-classname=dev\\.inlay\\.docs\\.[A-Z].*",
                 "--fail-if-no-tests",
@@ -98,7 +135,7 @@ class SampleTests {
 
         // The tests read manifests from the pages, and ignore all pages below a folder named target.
         Path module = home.resolve("tree/tests/documentation");
-        Path root = release.sources().parent().folder();
+        Path root = guides.release().sources().parent().folder();
         for (String pages : List.of("docs", "README.md", "CONTRIBUTING.md")) {
             Folders.copy(root.resolve(pages), home.resolve("tree").resolve(pages));
         }

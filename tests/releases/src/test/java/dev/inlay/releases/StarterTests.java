@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Spring Boot acts on the class path, so a library that is added to a starter can change the applications that use it. */
 class StarterTests {
@@ -17,10 +19,17 @@ class StarterTests {
     @TempDir
     Path folder;
 
+    /** The starter of the first release brought a web server, as its exceptions say. */
+    static Stream<Arguments> starters() {
+        return Release.all().stream().skip(1).flatMap(release -> Stream.of(
+                        "inlay-spring-boot-starter", "inlay-spring-boot4-starter")
+                .map(starter -> Arguments.of(release, starter)));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"inlay-spring-boot-starter", "inlay-spring-boot4-starter"})
-    void anApplicationWithOnlyTheStarterBehavesAsWithTheLastRelease(String starter) throws IOException {
-        Repository release = Release.all().get(Release.all().size() - 1).repository();
+    @MethodSource("starters")
+    void anApplicationWithOnlyTheStarterBehavesAsWithARelease(Release commit, String starter) throws IOException {
+        Repository release = commit.repository();
         Application.compile(
                 Release.PROGRAMS.resolve("worker"), release.dependencies(starter), folder.resolve("classes"));
 

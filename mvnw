@@ -157,6 +157,12 @@ exec_maven() {
     previous=$argument
     set -- "$@" "$argument"
   done
+  # Nor is this: a build that is asked for tests ends with their totals.
+  for argument; do
+    case $argument in
+    test | verify) exec sh "$scriptDir/.mvn/with-totals.sh" "$MAVEN_HOME/bin/$MVN_CMD" "$@" ;;
+    esac
+  done
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }
 

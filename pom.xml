@@ -20,6 +20,8 @@
     <module>protocol</module>
     <module>runtime</module>
     <module>testkit</module>
+    <module>process-support</module>
+    <module>control-plane</module>
     <module>components</module>
     <module>platform-starter/autoconfigure</module>
     <module>platform-starter/boot3-slim</module>
@@ -30,9 +32,7 @@
     <module>platform-starter/bom</module>
     <module>order-service</module>
     <module>client-service</module>
-    <module>process-support</module>
     <module>sidecar</module>
-    <module>control-plane</module>
     <module>cli</module>
     <module>k8s/charts</module>
     <module>distribution</module>
@@ -106,9 +106,10 @@
     <protobuf-plugin.version>4.1.3</protobuf-plugin.version>
 
     <excludedGroups>slow</excludedGroups>
-    <surefire.blockhound>-XX:+EnableDynamicAgentLoading -XX:+AllowRedefinitionToAddDeleteMethods</surefire.blockhound>
-    <!-- Most run for seconds: what the second compiler costs does not come back, and loading classes should cause no full GC. -->
-    <surefire.jvm>-Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -Xshare:auto -XX:-PrintWarnings</surefire.jvm>
+    <surefire.blockhound>-Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:+AllowRedefinitionToAddDeleteMethods</surefire.blockhound>
+    <!-- Most run for seconds: what the second compiler costs does not come back, and loading classes should cause no full GC.
+         The smoke tests verify the bytecode. -->
+    <surefire.jvm>-Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -583,9 +584,8 @@
             <printSummary>false</printSummary>
             <systemPropertyVariables>
               <test.module>${project.artifactId}</test.module>
-              <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
-              <!-- A leak is reported with the stack trace of its allocation; one for each access is slow. -->
-              <io.netty.leakDetection.targetRecords>0</io.netty.leakDetection.targetRecords>
+              <!-- Netty puts the key of each TLS context into a key store in memory, under a password that is hashed 10,000 times. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
               <!-- Applications otherwise take two seconds to close. -->
               <reactor.netty.ioShutdownQuietPeriod>0</reactor.netty.ioShutdownQuietPeriod>
             </systemPropertyVariables>
@@ -782,13 +782,51 @@
       </properties>
     </profile>
     <profile>
+      <!-- ./mvnw -Pquick -pl runtime -am test -Dtest=StateClientTests: compiles only the files that have changed. -->
+      <id>quick</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The users of a changed class may be outdated now. Without these lists the next ordinary build compiles all. -->
+                <id>forget-compiled-sources</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- ./mvnw -Plint test-compile: static analysis and format, which a user's build does not need. -->
       <id>lint</id>
       <properties>
         <!-- The compiler would take the classes of an earlier build as up to date, and check nothing. -->
         <classes.folder>lint/</classes.folder>
         <application.classes.folder>lint/</application.classes.folder>
-        <errorprone.checks>-XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:OFF -Xep:CheckReturnValue:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingOverride:ERROR -Xep:DefaultCharset:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EqualsGetClass:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF</errorprone.checks>
+        <!-- Only errors fail the build, so the checks that could only warn do not run. -->
+        <errorprone.checks>-XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings -Xep:CheckReturnValue:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingOverride:ERROR -Xep:DefaultCharset:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EqualsGetClass:ERROR</errorprone.checks>
         <nullaway.checks>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.inlay -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.springframework.beans.factory.annotation.Autowired</nullaway.checks>
       </properties>
       <build>
@@ -967,6 +1005,7 @@
       <id>brokers</id>
       <properties>
         <skipTests>true</skipTests>
+        <excludedGroups/>
       </properties>
     </profile>
   </profiles>

@@ -13,13 +13,17 @@
   <description>One module per backing service; none knows Spring</description>
 
   <modules>
-    <module>local</module>
+    <!-- Those of the starter first, because a long chain of modules waits for them. -->
+    <module>redis</module>
     <module>sqlite-driver</module>
     <module>sqlite</module>
-    <module>redis</module>
+    <module>local</module>
+    <module>mdns</module>
+    <module>kubernetes</module>
+    <module>pluggable</module>
+    <module>postgres</module>
     <module>kafka</module>
     <module>rabbitmq</module>
-    <module>postgres</module>
     <module>crypto</module>
     <module>mongodb</module>
     <module>mqtt</module>
@@ -27,9 +31,6 @@
     <module>s3</module>
     <module>smtp</module>
     <module>vault</module>
-    <module>mdns</module>
     <module>middleware</module>
-    <module>kubernetes</module>
-    <module>pluggable</module>
   </modules>
 </project>

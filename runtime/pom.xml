@@ -11,6 +11,11 @@
   <name>Inlay :: runtime</name>
   <description>The building blocks, without Spring</description>
 
+  <properties>
+    <!-- Nearly all modules wait for these tests. -->
+    <forkCount>3</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
@@ -155,11 +160,6 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.projectreactor.tools</groupId>
-      <artifactId>blockhound-junit-platform</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -11,6 +11,11 @@
   <name>Inlay :: testkit</name>
   <description>Compatibility kits and test doubles, for users and for Inlay itself</description>
 
+  <properties>
+    <!-- Most modules wait for these tests. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>

@@ -11,6 +11,11 @@
   <name>Inlay :: tests :: starter</name>
   <description>The starter in applications, on Spring Boot 3.5 or with -Pboot4 on Spring Boot 4</description>
 
+  <properties>
+    <!-- These tests begin last and take longest. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>

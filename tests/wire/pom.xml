@@ -34,7 +34,7 @@
     </dependency>
     <dependency>
       <groupId>io.projectreactor.tools</groupId>
-      <artifactId>blockhound-junit-platform</artifactId>
+      <artifactId>blockhound</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -43,4 +43,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- HttpFuzzTests fails for a buffer that leaks. -->
+            <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+            <!-- A leak is reported with the stack trace of its allocation; one for each access is slow. -->
+            <io.netty.leakDetection.targetRecords>0</io.netty.leakDetection.targetRecords>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -12,12 +12,10 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Holds back what tests print, shows it for those that fail, and ends with one line of results. Surefire can only show all output
- * or none, and results only with two lines for each class. {@code -Dtest.logs} shows all output.
+ * Holds back what tests print, and shows it for those that fail. Surefire can only show all output or none.
+ * {@code -Dtest.logs} shows all output.
  *
  * <p>Each module with tests compiles this file: as a module of its own, it would have to be installed before {@code -pl} works.
  */
@@ -34,10 +32,6 @@ public final class FailedTestOutput implements TestExecutionListener {
     /** The output of the running test, after that of the classes around it. */
     private final Deque<Tail> running = new ArrayDeque<>();
 
-    private final SummaryGeneratingListener counts = new SummaryGeneratingListener();
-
-    private boolean isInstalled;
-
     public FailedTestOutput() {
         this(System.out);
     }
@@ -48,9 +42,7 @@ public final class FailedTestOutput implements TestExecutionListener {
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
-        counts.testPlanExecutionStarted(plan);
         if (INSTALLED.compareAndSet(false, true)) {
-            isInstalled = true;
             console = System.out;
             if (!Boolean.getBoolean("test.logs")) {
                 PrintStream capture = capture();
@@ -84,18 +76,12 @@ public final class FailedTestOutput implements TestExecutionListener {
     }
 
     @Override
-    public void executionSkipped(TestIdentifier test, String reason) {
-        counts.executionSkipped(test, reason);
-    }
-
-    @Override
     public synchronized void executionStarted(TestIdentifier test) {
         running.addLast(new Tail());
     }
 
     @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        counts.executionFinished(test, result);
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             StringBuilder output = new StringBuilder();
             running.forEach(part -> output.append(part.take()));
@@ -104,21 +90,6 @@ public final class FailedTestOutput implements TestExecutionListener {
             }
         }
         running.removeLast();
-    }
-
-    @Override
-    public void testPlanExecutionFinished(TestPlan plan) {
-        if (isInstalled && plan.containsTests()) {
-            TestExecutionSummary summary = counts.getSummary();
-            console.printf(
-                    "%s: %d passed, %d failed, %d skipped%n",
-                    System.getProperty("test.module"),
-                    summary.getTestsSucceededCount(),
-                    summary.getTotalFailureCount(),
-                    summary.getTestsSkippedCount()
-                            + summary.getTestsAbortedCount()
-                            + summary.getContainersAbortedCount());
-        }
     }
 
     private static final class Tail {

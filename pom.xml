@@ -439,16 +439,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -719,12 +709,62 @@
 
   <profiles>
     <profile>
+      <!-- Also in each module that the samples need: maven.test.skip alone would download these, and build the testkit. -->
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!withoutTests</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- The first build of ./inlay, which does not download Surefire either. -->
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>withoutTests</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- In each module with tests: their output is shown only if they fail. -->
       <id>test-output</id>
       <activation>
         <file>
           <exists>src/test/java</exists>
         </file>
+        <property>
+          <name>!withoutTests</name>
+        </property>
       </activation>
       <dependencies>
         <dependency>

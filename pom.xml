@@ -628,6 +628,12 @@
                   <version>[17,)</version>
                   <message>Inlay builds with JDK 17 or later.</message>
                 </requireJavaVersion>
+                <requireProperty>
+                  <!-- Helm wants Semantic Versioning; a tag of an image has no + and at most 128 characters. docker-bake.hcl has it, too. -->
+                  <property>revision</property>
+                  <regex>(?!.{129})(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}(-(0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*))*)?</regex>
+                  <regexMessage>-Drevision: '${revision}' cannot be the version of a chart and the tag of an image (expected: three numbers without leading zeros and an optional suffix, such as 1.2.3 or 1.2.3-rc.1; no +, at most 128 characters)</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>

@@ -12,8 +12,9 @@
   <description>The inlay command</description>
 
   <properties>
-    <!-- The jar that is there may have been repackaged. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
+    <!-- The runnable jar. -->
+    <program>${project.artifactId}</program>
+    <program.class>dev.inlay.cli.Inlay</program.class>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -57,7 +58,6 @@
   </dependencies>
 
   <build>
-    <finalName>inlay-cli</finalName>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -105,6 +105,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${shade.skip}</skip>
+              <outputFile>${project.build.directory}/${program}.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
@@ -128,7 +130,7 @@
               <transformers combine.self="override">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.inlay.cli.Inlay</mainClass>
+                  <mainClass>${program.class}</mainClass>
                 </transformer>
               </transformers>
             </configuration>
@@ -138,6 +140,37 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>before-shading</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="version-charts">
+                  <property name="charts" location="${project.build.outputDirectory}/kubernetes/chart"/>
+                </ant>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="prepare" inheritrefs="true"/>
+                <property file="${project.build.directory}/shade.properties"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>after-shading</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="record-inputs" inheritrefs="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -14,7 +14,10 @@
   <properties>
     <spring-boot.version>${application.spring-boot.version}</spring-boot.version>
     <classes.folder>${application.classes.folder}</classes.folder>
-    <!-- The jar that is there may have been repackaged. -->
+    <!-- The runnable jar. -->
+    <program>${project.artifactId}</program>
+    <program.class>dev.inlay.controlplane.ControlPlane</program.class>
+    <!-- The jar that is there may be that of another version of Spring Boot. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -77,7 +80,6 @@
   </dependencies>
 
   <build>
-    <finalName>inlay-control-plane</finalName>
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId>
@@ -93,6 +95,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${shade.skip}</skip>
+              <outputFile>${project.build.directory}/${program}.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters combine.self="override">
                 <filter>
@@ -228,7 +232,7 @@
                   <resource>META-INF/spring.factories</resource>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.inlay.controlplane.ControlPlane</mainClass>
+                  <mainClass>${program.class}</mainClass>
                 </transformer>
               </transformers>
             </configuration>
@@ -240,13 +244,16 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>launcher-and-class-archive</id>
-            <phase>package</phase>
+            <id>before-shading</id>
+            <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
+              <exportAntProperties>true</exportAntProperties>
               <target>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="prepare" inheritrefs="true"/>
+                <property file="${project.build.directory}/shade.properties"/>
                 <copy file="src/main/launcher/control-plane" todir="${project.build.directory}/bin"/>
                 <copy file="src/main/launcher/control-plane" tofile="${project.build.directory}/bin/dashboard"/>
                 <copy file="src/main/launcher/control-plane" tofile="${project.build.directory}/bin/operator"/>
@@ -255,27 +262,21 @@
                 <copy file="src/main/launcher/control-plane" tofile="${project.build.directory}/bin/sentry"/>
                 <copy file="src/main/launcher/control-plane" tofile="${project.build.directory}/bin/placement"/>
                 <chmod dir="${project.build.directory}/bin" includes="*" perm="755"/>
-                <delete file="${project.build.directory}/inlay-control-plane.jsa"/>
-                <delete dir="${project.build.directory}/training"/>
-                <mkdir dir="${project.build.directory}/training"/>
-                <!-- Records the classes that the program loads; images make an archive for their own JVM from the list. -->
-                <java classname="dev.inlay.testkit.classlist.ControlPlaneTraining" fork="true" failonerror="true">
-                  <classpath refid="maven.test.classpath"/>
-                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <arg value="${project.build.directory}/inlay-control-plane.jar"/>
-                  <arg value="${project.build.directory}/training"/>
-                  <arg value="${project.build.directory}/inlay-control-plane.classlist"/>
-                </java>
-                <exec executable="${java.home}/bin/java" failonerror="true">
-                  <arg value="-Xshare:dump"/>
-                  <arg value="-XX:SharedClassListFile=${project.build.directory}/inlay-control-plane.classlist"/>
-                  <arg value="-XX:SharedArchiveFile=${project.build.directory}/inlay-control-plane.jsa"/>
-                  <arg value="-XX:+UseSerialGC"/>
-                  <arg value="-Xlog:disable"/>
-                  <arg value="-Xlog:all=error:stderr"/>
-                  <arg value="-jar"/>
-                  <arg value="${project.build.directory}/inlay-control-plane.jar"/>
-                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>after-shading</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="train" inheritrefs="true">
+                  <property name="training.class" value="dev.inlay.testkit.classlist.ControlPlaneTraining"/>
+                </ant>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="record-inputs" inheritrefs="true"/>
               </target>
             </configuration>
           </execution>
@@ -324,6 +325,8 @@
       <id>boot4</id>
       <properties>
         <skipTests>false</skipTests>
+        <!-- The training starts all roles from the jar, which tests them on this generation. -->
+        <programs.linked>false</programs.linked>
         <!-- The program is shipped on Spring Boot 3.5, where its simulations and crashes are tested. -->
         <excludedGroups>slow</excludedGroups>
       </properties>

@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <archive.name>inlay-${project.version}</archive.name>
   </properties>
 
   <!-- Only for the order of the build: the programs are taken from their folders, with their launchers. -->
@@ -71,22 +70,7 @@
             </goals>
             <configuration>
               <target>
-                <tar destfile="${project.build.directory}/${archive.name}.tar.gz" compression="gzip" longfile="posix">
-                  <tarfileset dir="src/main/archive" includes="README.md" prefix="${archive.name}"/>
-                  <tarfileset dir=".." includes="LICENSE" prefix="${archive.name}"/>
-                  <tarfileset dir="../cli/src/main/launcher" prefix="${archive.name}"/>
-                  <tarfileset dir="../cli/target" includes="inlay-cli.jar" prefix="${archive.name}"/>
-                  <tarfileset dir="../sidecar/target" includes="inlay-sidecar.jar,inlay-sidecar.classlist,modules/*"
-                              prefix="${archive.name}"/>
-                  <tarfileset dir="../control-plane/target" includes="inlay-control-plane.jar,inlay-control-plane.classlist"
-                              prefix="${archive.name}"/>
-                  <tarfileset dir="src/main/archive/bin" filemode="755" prefix="${archive.name}/bin"/>
-                  <tarfileset dir="../sidecar/target/bin" filemode="755" prefix="${archive.name}/bin"/>
-                  <tarfileset dir="../control-plane/target/bin" filemode="755" prefix="${archive.name}/bin"/>
-                  <tarfileset dir="../k8s/charts" includes="inlay/**,order-demo/**" excludes="inlay/crds/**"
-                              prefix="${archive.name}/charts"/>
-                  <tarfileset dir="../k8s/crds" prefix="${archive.name}/charts/inlay/crds"/>
-                </tar>
+                <ant antfile="src/main/ant/programs.xml" target="archive"/>
               </target>
             </configuration>
           </execution>
@@ -94,4 +78,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>boot4</id>
+      <properties>
+        <!-- The programs are shipped on Spring Boot 3.5. -->
+        <archive.skip>true</archive.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

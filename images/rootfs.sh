@@ -58,12 +58,19 @@ within() {
 
 # java_program FOLDER JAR
 java_program() {
-  [ -f "$2" ] || fail "$2 is not there. Build it with ./mvnw verify first."
+  [ -f "$2" ] || fail "$2 is not there. Build it with ./mvnw package -DskipTests first."
   command -v jlink >/dev/null || fail 'rootfs.sh needs the jlink of a JDK 17 or later on the PATH.'
   within "$(debian minimal base-files)" "$1" system.sh /build
   mkdir "$1/opt"
   "$here/java.sh" "$1/opt/java"
   within "$1" "$(dirname "$(readlink -f "$2")")" program.sh "/build/$(basename "$2")"
+}
+
+# own_program FOLDER MODULE     neither ./mvnw verify nor ./inlay makes all that an image needs
+own_program() {
+  local files=$here/../$2/target/inlay-$2
+  [ -f "$files.classlist" ] || (cd "$here/.." && ./mvnw -B package -Dmaven.test.skip=true -pl "$2" -am)
+  java_program "$1" "$files.jar"
 }
 
 redis() {
@@ -81,8 +88,8 @@ kind=$1 folder=$2
 mkdir -p "$folder"
 
 case $kind:$# in
-control-plane:2) java_program "$folder" "$here/../control-plane/target/inlay-control-plane.jar" ;;
-sidecar:2) java_program "$folder" "$here/../sidecar/target/inlay-sidecar.jar" ;;
+control-plane:2) own_program "$folder" control-plane ;;
+sidecar:2) own_program "$folder" sidecar ;;
 java:3) java_program "$folder" "$3" ;;
 redis:2) redis "$folder" ;;
 *) usage ;;

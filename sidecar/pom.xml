@@ -12,8 +12,9 @@
   <description>The runtime as a process of its own, for applications in any language</description>
 
   <properties>
-    <!-- The jar that is there may have been repackaged. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
+    <!-- The runnable jar. -->
+    <program>${project.artifactId}</program>
+    <program.class>dev.inlay.sidecar.Daprd</program.class>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -171,7 +172,6 @@
   </dependencies>
 
   <build>
-    <finalName>inlay-sidecar</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -194,6 +194,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${shade.skip}</skip>
+              <outputFile>${project.build.directory}/${program}.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters combine.self="override">
                 <filter>
@@ -219,7 +221,7 @@
                   <addHeader>false</addHeader>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.inlay.sidecar.Daprd</mainClass>
+                  <mainClass>${program.class}</mainClass>
                 </transformer>
               </transformers>
             </configuration>
@@ -248,51 +250,36 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>empty-modules-but-for-licenses</id>
+            <id>before-shading</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
+              <exportAntProperties>true</exportAntProperties>
               <target>
-                <delete dir="${project.build.directory}/modules"/>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="prepare" inheritrefs="true"/>
+                <property file="${project.build.directory}/shade.properties"/>
                 <copy todir="${project.build.directory}/modules">
                   <fileset dir="src/main/modules"/>
                 </copy>
+                <copy file="src/main/launcher/daprd" todir="${project.build.directory}/bin"/>
+                <chmod file="${project.build.directory}/bin/daprd" perm="755"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <id>launcher-and-class-archive</id>
+            <id>after-shading</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <copy file="src/main/launcher/daprd" todir="${project.build.directory}/bin"/>
-                <chmod file="${project.build.directory}/bin/daprd" perm="755"/>
-                <delete file="${project.build.directory}/inlay-sidecar.jsa"/>
-                <delete dir="${project.build.directory}/training"/>
-                <mkdir dir="${project.build.directory}/training"/>
-                <!-- Records the classes that the program loads; images make an archive for their own JVM from the list. -->
-                <java classname="dev.inlay.testkit.classlist.SidecarTraining" fork="true" failonerror="true">
-                  <classpath refid="maven.test.classpath"/>
-                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <arg value="${project.build.directory}/inlay-sidecar.jar"/>
-                  <arg value="${project.build.directory}/training"/>
-                  <arg value="${project.build.directory}/inlay-sidecar.classlist"/>
-                </java>
-                <exec executable="${java.home}/bin/java" failonerror="true">
-                  <arg value="-Xshare:dump"/>
-                  <arg value="-XX:SharedClassListFile=${project.build.directory}/inlay-sidecar.classlist"/>
-                  <arg value="-XX:SharedArchiveFile=${project.build.directory}/inlay-sidecar.jsa"/>
-                  <arg value="-XX:+UseSerialGC"/>
-                  <arg value="-Xlog:disable"/>
-                  <arg value="-Xlog:all=error:stderr"/>
-                  <arg value="-jar"/>
-                  <arg value="${project.build.directory}/inlay-sidecar.jar"/>
-                </exec>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="train" inheritrefs="true">
+                  <property name="training.class" value="dev.inlay.testkit.classlist.SidecarTraining"/>
+                </ant>
+                <ant antfile="../distribution/src/main/ant/programs.xml" target="record-inputs" inheritrefs="true"/>
               </target>
             </configuration>
           </execution>

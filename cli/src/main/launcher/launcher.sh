@@ -103,10 +103,10 @@ make_cli_archive() {
 
 # --- the start ---------------------------------------------------------------
 
-# start_cli JAR CONTROL_PLANE SIDECAR ARGUMENT...
+# start_cli JAR CONTROL_PLANE SIDECAR CHECKOUT ARGUMENT...     CHECKOUT is empty if there is nothing to build
 start_cli() {
-  jar=$1 control_plane=$2 sidecar=$3
-  shift 3
+  jar=$1 control_plane=$2 sidecar=$3 checkout=$4
+  shift 4
   # In an ASCII locale Java replaces all other characters of arguments and paths. Applications get the user's LC_ALL back.
   user_lc_all=${LC_ALL:-}
   case $(locale charmap 2>/dev/null) in
@@ -118,5 +118,5 @@ start_cli() {
   exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto \
     -XX:SharedArchiveFile="${jar%.jar}.jsa" -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off:stderr \
     "-Dinlay.user-lc-all=$user_lc_all" "-Dinlay.terminal=$terminal" "-Dinlay.control-plane=$control_plane" \
-    "-Dinlay.sidecar=$sidecar" -jar "$jar" "$@"
+    "-Dinlay.sidecar=$sidecar" "-Dinlay.checkout=$checkout" -jar "$jar" "$@"
 }

@@ -11,11 +11,17 @@ public final class FakeCheckout {
     private FakeCheckout() {}
 
     public static Path create(Path root) throws IOException {
-        for (String script : List.of("inlay", "cli/src/main/launcher/launcher.sh")) {
+        for (String script : List.of("inlay", "cli/src/main/launcher/launcher.sh", "cli/src/main/checkout/build.sh")) {
             write(root.resolve(script), Files.readString(Path.of("..", script)));
         }
         for (String built : List.of(
                 "cli/target/inlay-cli.jar",
+                "cli/target/inlay-cli.inputs",
+                "control-plane/target/inlay-control-plane.jar",
+                "control-plane/target/inlay-control-plane.inputs",
+                "sidecar/target/inlay-sidecar.jar",
+                "sidecar/target/inlay-sidecar.inputs",
+                "sidecar/target/inlay-sidecar.jsa",
                 "order-service/target/order-service.jar",
                 "client-service/target/client-service.jar",
                 "control-plane/target/bin/control-plane",

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,17 +58,6 @@ class LauncherTests {
 
         assertThat(javaArguments(folder, Map.of("CDPATH", folder.resolve("work").toString()), "sh", "second"))
                 .containsSequence("-jar", home + "/cli/target/inlay-cli.jar", "an argument");
-    }
-
-    @Test
-    void theScriptBuildsOnlyIfAProgramIsOlderThanASource() throws Exception {
-        Path home = repository("inlay");
-
-        assertThat(javaArguments(home, Map.of(), "sh", "inlay")).noneMatch(line -> line.contains("Building"));
-
-        Files.setLastModifiedTime(home.resolve("sidecar/target/inlay-build.stamp"), FileTime.fromMillis(1000));
-
-        assertThat(javaArguments(home, Map.of(), "sh", "inlay")).contains("Building Inlay (sources have changed)…");
     }
 
     @Test

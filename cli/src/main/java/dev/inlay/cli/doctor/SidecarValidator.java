@@ -1,5 +1,6 @@
 package dev.inlay.cli.doctor;
 
+import dev.inlay.cli.internal.Checkout;
 import dev.inlay.cli.terminal.Json;
 import dev.inlay.cli.terminal.JsonReader;
 import java.io.BufferedReader;
@@ -28,6 +29,9 @@ final class SidecarValidator implements Validator, AutoCloseable {
 
     /** @param project the folder to which the paths of requests are relative */
     static SidecarValidator start(Path project) throws IOException {
+        if (!Checkout.ofProcess().build(List.of(Checkout.SIDECAR))) {
+            throw new IOException("the build of the sidecar has failed");
+        }
         Path launcher = Path.of(System.getProperty("inlay.sidecar", ""));
         if (!Files.isRegularFile(launcher)) {
             throw new IOException("the sidecar has not been built (expected: the command started by its launcher)");

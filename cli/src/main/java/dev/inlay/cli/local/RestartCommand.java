@@ -1,11 +1,13 @@
 package dev.inlay.cli.local;
 
+import dev.inlay.cli.internal.Checkout;
 import dev.inlay.cli.registry.AppRequest;
 import dev.inlay.cli.registry.RegisteredApp;
 import dev.inlay.cli.registry.RegisteredRun;
 import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.Terminal;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,9 @@ public final class RestartCommand implements Callable<Integer> {
         }
         Set<Long> before = processes(appId);
         try {
+            if (!buildSamples(appId)) {
+                return 1;
+            }
             for (RegisteredRun run : runs) {
                 applications.registry().request(run, new AppRequest(AppRequest.Action.RESTART, appId));
             }
@@ -83,6 +88,19 @@ public final class RestartCommand implements Callable<Integer> {
         terminal.failure("app id " + appId + " has not been started again within " + LIMIT.toSeconds()
                 + " s (expected: the reason in the output of inlay run)");
         return 1;
+    }
+
+    /** A sample starts again with the changes of its sources. One that has ended is known only by its id. */
+    private boolean buildSamples(String appId) throws IOException {
+        Checkout checkout = Checkout.ofProcess();
+        List<RegisteredApp> apps = applications.withId(appId);
+        return checkout.build(
+                apps.isEmpty()
+                        ? checkout.samplesNamed(appId)
+                        : apps.stream()
+                                .flatMap(app -> checkout.samplesOf(Path.of(app.directory()), app.command()).stream())
+                                .distinct()
+                                .toList());
     }
 
     private Set<Long> processes(String appId) {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Starts executable jars of Spring Boot from an extracted copy and with a class archive. The first start records which
@@ -59,32 +58,7 @@ final class CachingStarter implements AppStarter {
                 .resolveSibling("classes-" + ProcessHandle.current().pid() + "-" + index);
         List<String> options = List.of("-XX:DumpLoadedClassList=" + classes);
         RunningApp app = starter.start(plan.withCommand(command.with(options, copy.jar())), index, listener);
-        archiveWhenQuiet(app.process(), 0, classes, () -> HelperJvm.createArchive(command, copy, classes));
+        new ClassRecording(app.process(), classes, quietPeriod).archiveWhenQuiet(command, copy);
         return app;
-    }
-
-    private interface Task {
-        void run() throws IOException;
-    }
-
-    /** @param sizeBefore the size of the list of classes one period ago */
-    private void archiveWhenQuiet(ProcessHandle process, long sizeBefore, Path classes, Task archive) {
-        process.onExit()
-                .thenApply(Optional::of)
-                .completeOnTimeout(Optional.empty(), quietPeriod.toMillis(), TimeUnit.MILLISECONDS)
-                .thenAccept(exited -> {
-                    try {
-                        long size = Files.size(classes);
-                        if (exited.isPresent()) {
-                            Files.delete(classes);
-                        } else if (size > 0 && size == sizeBefore) {
-                            archive.run();
-                        } else {
-                            archiveWhenQuiet(process, size, classes, archive);
-                        }
-                    } catch (IOException e) {
-                        // Without an archive the next start is slower, and tries again.
-                    }
-                });
     }
 }

@@ -95,7 +95,7 @@ final class ControlPlaneStarter {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().keySet().removeAll(DATABASE_VARIABLES);
         builder.environment().put("INLAY_DASHBOARD_TOKEN", token);
-        Process process = builder.start();
+        Process process = ControlPlaneArchive.start(builder, program);
         LocalControlPlane started =
                 new LocalControlPlane(process.pid(), Processes.started(process.toHandle()), listen, token);
         started.write(folder);

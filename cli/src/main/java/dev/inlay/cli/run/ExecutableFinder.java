@@ -1,5 +1,6 @@
 package dev.inlay.cli.run;
 
+import dev.inlay.cli.internal.Checkout;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,10 +35,12 @@ final class ExecutableFinder {
         return Optional.empty();
     }
 
-    /** The program that a system property names, with which the launcher says what it has built; null if there is none. */
+    /** The program that a system property names, with which the launcher says what it has built or can build; null if there is none. */
     static @Nullable Path ofProperty(String property) {
         String path = System.getProperty(property, "");
-        return path.isEmpty() || !Files.isExecutable(Path.of(path)) ? null : Path.of(path);
+        return !path.isEmpty() && (Checkout.ofProcess().exists() || Files.isExecutable(Path.of(path)))
+                ? Path.of(path)
+                : null;
     }
 
     /**

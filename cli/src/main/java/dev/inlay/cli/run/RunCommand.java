@@ -1,5 +1,6 @@
 package dev.inlay.cli.run;
 
+import dev.inlay.cli.internal.Checkout;
 import dev.inlay.cli.registry.LocalControlPlane;
 import dev.inlay.cli.registry.RegisteredRun;
 import dev.inlay.cli.registry.RunRegistry;
@@ -64,9 +65,6 @@ import picocli.CommandLine.Spec;
             "All other flags of Dapr's run command are accepted. They only apply to sidecars."
         })
 public final class RunCommand implements Callable<Integer> {
-
-    /** An application that loads no class for this time has started, and has done what it does regularly. */
-    private static final Duration CLASS_LOADING_PAUSE = Duration.ofSeconds(3);
 
     /** The link to the dashboard is printed after this time even if applications are still starting. */
     private static final Duration LONG_START = Duration.ofSeconds(30);
@@ -208,7 +206,7 @@ public final class RunCommand implements Callable<Integer> {
                 index -> reportIgnored(template.apps().get(index).settings(), Setting::field));
     }
 
-    private int runOne() throws InvalidRunException {
+    private int runOne() throws IOException, InvalidRunException {
         SettingValues flags = SettingValues.ofFlags(workingDirectory);
         ParseResult parsed = spec.commandLine().getParseResult();
         RunFlags.read(parsed, List.of(Setting.values()), flags);
@@ -256,7 +254,12 @@ public final class RunCommand implements Callable<Integer> {
             AppStarter sidecarStarter,
             List<AppPlan> plans,
             RegisteredRun run,
-            IntConsumer afterTakeover) {
+            IntConsumer afterTakeover)
+            throws IOException {
+        // Before anything starts, because the time for a start is limited.
+        if (!build(plans)) {
+            return 1;
+        }
         Path home = Folders.userHome(environment);
         RunRegistry registry = RunRegistry.in(home);
         Optional<ControlPlaneStarter> controlPlaneStarter = controlPlaneStarter(home);
@@ -268,7 +271,9 @@ public final class RunCommand implements Callable<Integer> {
         AppStarter cachingStarter = isWithoutCache
                 ? starter
                 : new CachingStarter(
-                        starter, new JarCache(home.resolve(".inlay/cache"), terminal.clock()), CLASS_LOADING_PAUSE);
+                        starter,
+                        new JarCache(home.resolve(".inlay/cache"), terminal.clock()),
+                        ClassRecording.USUAL_QUIET_PERIOD);
         RegisteringStarter registeringStarter = new RegisteringStarter(
                 new SidecarStarter(
                         cachingStarter,
@@ -302,6 +307,19 @@ public final class RunCommand implements Callable<Integer> {
             shutdown.runFinished(exitCode);
         }
         return exitCode;
+    }
+
+    /** Builds what the applications need of a checkout, and returns whether that has succeeded. */
+    private static boolean build(List<AppPlan> plans) throws IOException {
+        Checkout checkout = Checkout.ofProcess();
+        Set<String> programs = new LinkedHashSet<>(List.of(Checkout.CONTROL_PLANE));
+        for (AppPlan plan : plans) {
+            programs.addAll(checkout.samplesOf(plan.directory(), plan.command()));
+            if (plan.sidecar() != null) {
+                programs.add(Checkout.SIDECAR);
+            }
+        }
+        return checkout.build(programs);
     }
 
     /** Starts watched applications again when their files change. */

@@ -1,5 +1,6 @@
 package dev.inlay.cli.run;
 
+import dev.inlay.cli.internal.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,6 +69,9 @@ public final class TemplateCheck {
 
     /** Starts a sidecar for each application at the same time, which only checks its manifests. */
     private static List<String> problemsOfManifests(List<AppPlan> sidecars) throws IOException {
+        if (!sidecars.isEmpty() && !Checkout.ofProcess().build(List.of(Checkout.SIDECAR))) {
+            throw new IOException("the build of the sidecar has failed");
+        }
         List<Process> checks = new ArrayList<>();
         for (AppPlan sidecar : sidecars) {
             List<String> command = new ArrayList<>(sidecar.command());

@@ -1,8 +1,10 @@
 package dev.inlay.cli.scheduler;
 
+import dev.inlay.cli.internal.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The jobs of {@code inlay run}. The shared scheduler exits with the last run, so each request starts the program of the control
@@ -19,6 +21,9 @@ final class LocalScheduler {
      * @param isWriting whether the database is created if there is none
      */
     static Process start(Path folder, boolean isWriting) throws IOException {
+        if (!Checkout.ofProcess().build(List.of(Checkout.CONTROL_PLANE))) {
+            throw new SchedulerException("The build of the control plane has failed");
+        }
         String program = System.getProperty("inlay.control-plane", "");
         if (program.isEmpty() || !Files.isExecutable(Path.of(program))) {
             throw new SchedulerException(

@@ -17,8 +17,11 @@ ENV PATH=/opt/java/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/
 FROM eclipse-temurin:17-jdk AS build
 WORKDIR /src
 COPY . .
+# The version of the programs; empty for that of pom.xml.
+ARG REVISION=""
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw -B -ntp -Dmaven.test.skip=true -pl control-plane,sidecar,order-service,client-service -am package
+    ./mvnw -B -ntp -Dmaven.test.skip=true ${REVISION:+"-Drevision=$REVISION"} \
+    -pl control-plane,sidecar,order-service,client-service -am package
 
 FROM base AS control-plane
 RUN --mount=type=tmpfs,target=/tmp --mount=from=build,source=/src,target=/src \

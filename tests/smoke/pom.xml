@@ -14,6 +14,8 @@
   <properties>
     <!-- Skipped by default, because the tests need the packaged artifacts. Enabled by the profile below. -->
     <skipTests>true</skipTests>
+    <!-- While the programs of one class wait for a lease, a timeout or the next order, those of another can start. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -53,7 +55,7 @@
 
   <profiles>
     <profile>
-      <!-- Run ./mvnw verify to build the artifacts, then ./mvnw -Psmoke -pl tests/smoke verify. -->
+      <!-- Run ./mvnw package -DskipTests to build the artifacts, then ./mvnw -Psmoke -pl tests/smoke verify. -->
       <id>smoke</id>
       <properties>
         <skipTests>false</skipTests>

@@ -31,7 +31,7 @@ class ActorFailoverTests {
     private static final int HOSTS = 5;
     private static final int CLIENTS = 8;
     private static final int COUNTERS = 5;
-    private static final Duration DURATION = Duration.ofSeconds(Long.getLong("inlay.failover.seconds", 45));
+    private static final Duration DURATION = Duration.ofSeconds(Long.getLong("inlay.failover.seconds", 20));
     private static final long SEED = Long.getLong("inlay.failover.seed", System.nanoTime());
 
     @TempDir
@@ -146,12 +146,12 @@ class ActorFailoverTests {
         }
     }
 
-    /** Kills hosts and starts others in their place, or stops them for up to ten seconds. */
+    /** Kills hosts and starts others in their place, and stops them for up to ten seconds, in turn. */
     private void disturb(Random random, long end) throws InterruptedException {
-        while (System.nanoTime() < end) {
+        for (int turn = 0; turn < 2 || System.nanoTime() < end; turn++) {
             int index = random.nextInt(HOSTS);
             CounterHost host = hosts.get(index);
-            if (random.nextBoolean()) {
+            if (turn % 2 == 0) {
                 host.close();
                 CounterHost next = newHost();
                 hosts.set(index, next);

@@ -95,7 +95,7 @@ class ArchiveTests {
 
     @Test
     void preparesItselfOnlyOnce() {
-        assertThat(outputOf("--version")).contains("CLI version");
+        assertThat(outputOf("--version")).contains("CLI version: " + System.getProperty("inlay.version"));
 
         assertThat(outputOf("explain", "ERR_DIRECT_INVOKE"))
                 .contains("ERR_DIRECT_INVOKE")

@@ -15,8 +15,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code ./mvnw deploy} into a folder, and the application of the README built from that folder alone. */
+/**
+ * {@code ./mvnw deploy} of a chosen version into a folder, the other things that this build makes, and the application of the README
+ * built from that folder alone.
+ */
 class DeployedLibrariesTests {
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
@@ -58,16 +63,25 @@ class DeployedLibrariesTests {
             }
             """;
 
+    private static final String REVISION = "1.2.3-rc.1";
+
+    private static Path checkout;
     private static Path repository;
 
     @BeforeAll
-    static void deploy(@TempDir Path home) {
+    static void deploy(@TempDir Path home) throws IOException {
         repository = home.resolve("repository");
-        // The classes of this test are not compiled again under it, and the user's local repository stays as it is.
+        checkout = CheckoutCopy.create(home.resolve("checkout"));
+        // Nothing is compiled or shaded again, and the user's local repository stays as it is.
         maven(
                 home,
-                BuildArtifacts.root(),
+                checkout,
                 "deploy",
+                "-Drevision=" + REVISION,
+                "-Dmaven.main.skip=true",
+                "-Dprograms.linked=true",
+                "-Dspring-boot.repackage.skip=true",
+                "-Darchive.skip=false",
                 "-Pjavadoc",
                 "-DaltDeploymentRepository=folder::file:" + repository,
                 "-Dmaven.test.skip=true",
@@ -123,6 +137,79 @@ class DeployedLibrariesTests {
     }
 
     @Test
+    void eachPomNamesTheChosenVersionAndSourcesAreDeployedToo() throws IOException {
+        for (String artifact : repository.resolve("dev/inlay").toFile().list()) {
+            String files = "dev/inlay/%1$s/%2$s/%1$s-%2$s".formatted(artifact, REVISION);
+            String pom = Files.readString(repository.resolve(files + ".pom"));
+
+            assertThat(pom)
+                    .as(artifact)
+                    .contains("<version>" + REVISION + "<")
+                    .doesNotContain("${revision}", "SNAPSHOT</version>");
+        }
+        assertThat(deployed("inlay-runtime", REVISION + "-sources.jar")).isNotEmptyFile();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cli", "sidecar"})
+    void eachProgramReportsTheChosenVersion(String module, @TempDir Path home) {
+        try (Program program = Program.jar(jarOf(module), "--version").start(home)) {
+            assertThat(program.awaitExit()).as(program::output).isZero();
+            assertThat(program.output()).contains(REVISION);
+        }
+    }
+
+    @Test
+    void theControlPlaneLogsTheChosenVersion(@TempDir Path home) {
+        try (Program placement = Program.jar(
+                        jarOf("control-plane"),
+                        "--role=placement",
+                        "--listen-address=127.0.0.1",
+                        "--port=" + OrderServiceClient.freePort(),
+                        "--healthz-listen-address=127.0.0.1",
+                        "--healthz-port=0",
+                        "--enable-metrics=false")
+                .start(home)) {
+            placement.awaitLine("-- version " + REVISION + " ");
+        }
+    }
+
+    @Test
+    void theChartsOfTheArchiveAndOfTheCommandInstallTheImagesOfTheChosenVersion(@TempDir Path home) throws IOException {
+        Path archive = checkout.resolve("distribution/target/inlay-" + REVISION + ".tar.gz");
+        try (Program tar =
+                Program.command(List.of("tar", "-xzf", archive.toString())).start(home)) {
+            assertThat(tar.awaitExit()).as(tar::output).isZero();
+        }
+
+        for (String chart : List.of("inlay", "order-demo")) {
+            assertHasTheChosenVersion(home.resolve("inlay-" + REVISION + "/charts/" + chart), chart);
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(jarOf("cli"))) {
+            assertHasTheChosenVersion(jar.getPath("kubernetes/chart"), "inlay");
+        }
+    }
+
+    private static void assertHasTheChosenVersion(Path chart, String name) throws IOException {
+        Path source = checkout.resolve("k8s/charts").resolve(name);
+        assertThat(Files.readAllLines(chart.resolve("Chart.yaml")))
+                .contains("version: " + REVISION, "appVersion: " + REVISION);
+        assertThat(Files.readString(chart.resolve("values.yaml")))
+                .contains("tag: " + REVISION)
+                .isEqualTo(Files.readString(source.resolve("values.yaml")).replace("0.1.0-SNAPSHOT", REVISION));
+        assertThat(source.resolve("Chart.yaml")).content().doesNotContain(REVISION);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"latest", "1.2.3+build.4"})
+    void aVersionThatChartsOrImagesCannotHaveIsRejectedBeforeAnythingIsBuilt(String revision, @TempDir Path home) {
+        try (Program maven = startMaven(home, checkout, "package", "--non-recursive", "-Drevision=" + revision)) {
+            assertThat(maven.awaitExit(BUILD_TIMEOUT)).as(maven::output).isOne();
+            assertThat(maven.output()).contains("-Drevision: '" + revision + "' cannot be", "such as 1.2.3");
+        }
+    }
+
+    @Test
     void theJavadocHasApiAndSpiButNoPlumbing() throws IOException {
         try (FileSystem jar = FileSystems.newFileSystem(deployed("inlay-runtime", "-javadoc.jar"))) {
             assertThat(Files.readString(jar.getPath("allclasses-index.html")))
@@ -144,7 +231,10 @@ class DeployedLibrariesTests {
         Path sources = Files.createDirectories(home.resolve("src/main/java/shop"));
         Files.writeString(
                 home.resolve("pom.xml"),
-                POM.formatted(System.getProperty("spring-boot.version"), repository.toUri(), readme("<dependency>")));
+                POM.formatted(
+                        System.getProperty("spring-boot.version"),
+                        repository.toUri(),
+                        readme("<dependency>").replaceFirst("<version>.*<", "<version>" + REVISION + "<")));
         Files.writeString(sources.resolve("Shop.java"), APPLICATION);
         Files.writeString(sources.resolve("Orders.java"), "package shop;\n" + readme("@RestController"));
         maven(
@@ -164,6 +254,10 @@ class DeployedLibrariesTests {
             assertThat(client.put("/orders/1", order).statusCode()).isEqualTo(200);
             assertThat(client.get("/orders/1").body()).isEqualTo(order);
         }
+    }
+
+    private static Path jarOf(String module) {
+        return checkout.resolve(module + "/target/inlay-" + module + ".jar");
     }
 
     private static Path deployed(String artifact, String suffix) throws IOException {
@@ -201,15 +295,19 @@ class DeployedLibrariesTests {
     }
 
     private static void maven(Path home, Path project, String... arguments) {
+        try (Program maven = startMaven(home, project, arguments)) {
+            assertThat(maven.awaitExit(BUILD_TIMEOUT)).as(maven::output).isZero();
+        }
+    }
+
+    private static Program startMaven(Path home, Path project, String... arguments) {
         List<String> command = Stream.concat(
                         Stream.of(BuildArtifacts.root().resolve("mvnw").toString(), "-B", "-f", project.toString()),
                         Stream.of(arguments))
                 .toList();
-        try (Program maven = Program.command(command)
+        return Program.command(command)
                 .with("MAVEN_USER_HOME", SampleProject.MAVEN_HOME)
                 .with("MAVEN_OPTS", "-XX:TieredStopAtLevel=1")
-                .start(home)) {
-            assertThat(maven.awaitExit(BUILD_TIMEOUT)).as(maven::output).isZero();
-        }
+                .start(home);
     }
 }

@@ -49,15 +49,6 @@ class EmbeddedStoreTests {
         assertThat(services.orders().order()).matches("\\{\"orderId\":\\d+}");
     }
 
-    @Test
-    void stateIsStoredInTheHomeFolder() {
-        Program orders = services.awaitReady(services.startOrderService());
-
-        Path file = home.resolve(".inlay/state/order-service.db");
-        assertThat(file).isRegularFile();
-        assertThat(orders.linesWith("keeps its data in SQLite file " + file)).hasSize(1);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"KILL", "TERM"})
     void continuesWithTheNextOrderAfterARestart(String signal) {

@@ -51,7 +51,7 @@ class HelloWorldTests {
                     "skipped: set QUICKSTARTS to the folder of a clone of https://github.com/dapr/quickstarts");
         }
         assumeTrue(quickstarts != null);
-        SampleProject.buildCommandLineInterface(home);
+        SampleProject.buildPrograms(home);
         copy(Path.of(quickstarts, "tutorials/hello-world"), home);
         Path programs = Files.createDirectories(home.resolve("venv/bin"));
         Files.createSymbolicLink(programs.resolve("inlay"), BuildArtifacts.launcher());

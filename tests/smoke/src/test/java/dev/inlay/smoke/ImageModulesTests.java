@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The Java runtime of the images, which {@code images/java.sh} makes, has all modules that the programs refer to. */
 class ImageModulesTests {
@@ -34,8 +33,8 @@ class ImageModulesTests {
     }
 
     @Test
-    void imagesHaveTheModulesOfTheSamples(@TempDir Path home) throws IOException {
-        Path jar = ExtractedJars.extract(BuildArtifacts.orderService(), home);
+    void imagesHaveTheModulesOfTheSamples() throws IOException {
+        Path jar = ExtractedJars.of(BuildArtifacts.orderService());
         try (Stream<Path> files = Files.walk(jar.getParent())) {
             assertThatImagesHaveModulesOf(files.map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))

@@ -49,8 +49,8 @@ class InlayRunTests {
     private Program inlay;
 
     @BeforeAll
-    static void buildCommandLineInterface(@TempDir Path home) {
-        SampleProject.buildCommandLineInterface(home);
+    static void buildPrograms(@TempDir Path home) {
+        SampleProject.buildPrograms(home);
     }
 
     @BeforeEach
@@ -164,6 +164,7 @@ class InlayRunTests {
 
     @Test
     void theSecondRunUsesTheClassArchivesThatTheFirstHasMade() throws IOException {
+        SampleProject.useOnlyTheFirstCompiler(project);
         inlay = launcher("run", "-f", project).start(home);
         await().atMost(ARCHIVE_TIMEOUT)
                 .untilAsserted(() -> assertThat(classArchives()).hasSize(2));
@@ -176,6 +177,35 @@ class InlayRunTests {
         assertThat(classArchives()).hasSize(2).allMatch(archive -> inlay.descendants().stream()
                 .anyMatch(service -> List.of(service.info().arguments().orElseThrow())
                         .contains("-XX:SharedArchiveFile=" + archive)));
+    }
+
+    @Test
+    void aControlPlaneThatWasBuiltWithoutAClassArchiveGetsOneAtItsFirstStart() throws IOException {
+        Path target = Files.createDirectories(home.resolve("with a blank/bin")).getParent();
+        Path jar = Files.copy(BuildArtifacts.controlPlaneJar(), target.resolve("inlay-control-plane.jar"));
+        Path program = Files.copy(BuildArtifacts.placement(), target.resolve("bin/control-plane"));
+        Path archive = target.resolve("inlay-control-plane.jsa");
+        String java = BuildArtifacts.java().toString();
+        inlay = Program.command(List.of(
+                        java,
+                        "-Dinlay.control-plane=" + program,
+                        "-jar",
+                        BuildArtifacts.commandLine().toString(),
+                        "run",
+                        "--sidecar=false",
+                        "--",
+                        "tail",
+                        "-f",
+                        "/dev/null"))
+                .start(home);
+
+        await().atMost(ARCHIVE_TIMEOUT).until(() -> Files.exists(archive));
+
+        try (Program second = Program.command(
+                        List.of(java, "-XX:SharedArchiveFile=" + archive, "-Xlog:class+load", "-jar", jar.toString()))
+                .start(home)) {
+            second.awaitLine("dev.inlay.controlplane.ControlPlane source: shared objects file");
+        }
     }
 
     private List<Path> classArchives() {
@@ -210,7 +240,8 @@ class InlayRunTests {
     }
 
     @Test
-    void reportsTheExitOfAServiceAndKeepsTheOtherRunning() {
+    void reportsTheExitOfAServiceAndKeepsTheOtherRunning() throws IOException {
+        SampleProject.useOnlyTheFirstCompiler(project);
         inlay = Program.jar(BuildArtifacts.commandLine(), "run", "--no-cache", "-f", project.toString())
                 .start(home);
         inlay.awaitLine(OrderLog.PERSISTED);
@@ -241,6 +272,7 @@ class InlayRunTests {
             "50055",
             "--",
             "java",
+            "-XX:TieredStopAtLevel=1",
             "-jar",
             BuildArtifacts.orderService().toString()
         };

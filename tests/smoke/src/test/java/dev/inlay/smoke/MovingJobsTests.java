@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,8 @@ class MovingJobsTests {
     private final int apiPort = OrderServiceClient.freePort();
 
     @BeforeAll
-    static void buildCommandLineInterface(@TempDir Path home) {
-        SampleProject.buildCommandLineInterface(home);
+    static void buildPrograms(@TempDir Path home) {
+        SampleProject.buildPrograms(home);
     }
 
     @AfterEach
@@ -65,7 +66,7 @@ class MovingJobsTests {
     }
 
     private Program alone() {
-        return Program.jar(
+        return ExtractedJars.program(
                         BuildArtifacts.orderService(),
                         "--server.port=" + appPort,
                         "--inlay.api.enabled=true",
@@ -76,18 +77,17 @@ class MovingJobsTests {
     }
 
     private Program run() {
+        Stream<String> flags = Stream.of(
+                "run",
+                "--no-cache",
+                "--full-output",
+                "--app-id=order-service",
+                "--app-port=" + appPort,
+                "--dapr-http-port=" + apiPort,
+                "--");
         return SampleProject.launcher(
-                        "run",
-                        "--no-cache",
-                        "--full-output",
-                        "--app-id=order-service",
-                        "--app-port=" + appPort,
-                        "--dapr-http-port=" + apiPort,
-                        "--",
-                        BuildArtifacts.java(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-jar",
-                        BuildArtifacts.orderService())
+                        Stream.concat(flags, ExtractedJars.command(BuildArtifacts.orderService()).stream())
+                                .toArray())
                 .start(home);
     }
 

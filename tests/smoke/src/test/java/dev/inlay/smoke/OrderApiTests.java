@@ -21,12 +21,15 @@ class OrderApiTests {
     @SuppressWarnings("NullAway.Init")
     private static SampleServices services;
 
+    @SuppressWarnings("NullAway.Init")
+    private static Program orders;
+
     private final OrderServiceClient api = services.orders();
 
     @BeforeAll
     static void start() {
         services = SampleServices.packaged(home);
-        services.awaitReady(services.startOrderService());
+        orders = services.awaitReady(services.startOrderService());
     }
 
     @AfterAll
@@ -42,6 +45,13 @@ class OrderApiTests {
         HttpResponse<String> read = api.get("/order");
         assertThat(read.statusCode()).isEqualTo(200);
         assertThat(read.body()).isEqualTo("{\"orderId\":42,\"item\":\"lamp\"}");
+    }
+
+    @Test
+    void stateIsStoredInTheHomeFolder() {
+        Path file = home.resolve(".inlay/state/order-service.db");
+        assertThat(file).isRegularFile();
+        assertThat(orders.linesWith("keeps its data in SQLite file " + file)).hasSize(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -28,10 +29,15 @@ final class SampleProject {
                 .with("MAVEN_USER_HOME", MAVEN_HOME);
     }
 
-    /** The launcher builds the command line interface if its jar is missing or outdated. */
-    static void buildCommandLineInterface(Path home) {
-        try (Program version = launcher("--version").start(home)) {
-            assertThat(version.awaitExit(BUILD_TIMEOUT)).as(version::output).isZero();
+    /** Builds the programs that are missing or outdated, which the launcher would do while a test waits for something else. */
+    static void buildPrograms(Path home) {
+        String script =
+                BuildArtifacts.root().resolve("cli/src/main/checkout/build.sh").toString();
+        try (Program build = Program.command(
+                        List.of("sh", script, "cli", "control-plane", "sidecar", "order-service", "client-service"))
+                .with("MAVEN_USER_HOME", MAVEN_HOME)
+                .start(home)) {
+            assertThat(build.awaitExit(BUILD_TIMEOUT)).as(build::output).isZero();
         }
     }
 
@@ -48,6 +54,13 @@ final class SampleProject {
         assertThat(runFile).contains("appPort: 3000");
         Files.writeString(folder.resolve("inlay.yaml"), runFile.replace("appPort: 3000", "appPort: " + port));
         return folder;
+    }
+
+    /** Makes the services of the folder start with half the CPU time. */
+    static void useOnlyTheFirstCompiler(Path folder) throws IOException {
+        Path runFile = folder.resolve("inlay.yaml");
+        Files.writeString(
+                runFile, Files.readString(runFile).replace("\"-jar\"", "\"-XX:TieredStopAtLevel=1\", \"-jar\""));
     }
 
     private static void link(Path link, Path target) throws IOException {

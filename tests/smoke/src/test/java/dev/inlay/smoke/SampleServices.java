@@ -3,29 +3,29 @@ package dev.inlay.smoke;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Starts the sample services with a common home folder. order-service uses the same port after a restart. */
 final class SampleServices implements AutoCloseable {
 
     private final Path home;
-    private final UnaryOperator<Path> form;
+    private final Function<Path, Program.Builder> form;
     private final int port = OrderServiceClient.freePort();
     private final List<Program> programs = new ArrayList<>();
 
-    private SampleServices(Path home, UnaryOperator<Path> form) {
+    private SampleServices(Path home, Function<Path, Program.Builder> form) {
         this.home = home;
         this.form = form;
     }
 
     /** Runs the jars as the build has packaged them. */
     static SampleServices packaged(Path home) {
-        return new SampleServices(home, UnaryOperator.identity());
+        return new SampleServices(home, Program::jar);
     }
 
     /** Runs {@link ExtractedJars}, for tests that start the services often. */
     static SampleServices extracted(Path home) {
-        return new SampleServices(home, ExtractedJars::of);
+        return new SampleServices(home, ExtractedJars::program);
     }
 
     /** Starts order-service without waiting for it; see {@link #awaitReady}. */
@@ -39,7 +39,7 @@ final class SampleServices implements AutoCloseable {
     }
 
     Program startClientService() {
-        return start(Program.jar(form.apply(BuildArtifacts.clientService())));
+        return start(form.apply(BuildArtifacts.clientService()));
     }
 
     /** Waits until order-service accepts requests, and returns it. */
@@ -53,7 +53,7 @@ final class SampleServices implements AutoCloseable {
     }
 
     private Program.Builder orderService() {
-        return Program.jar(form.apply(BuildArtifacts.orderService())).with("APP_PORT", port);
+        return form.apply(BuildArtifacts.orderService()).with("APP_PORT", port);
     }
 
     private Program start(Program.Builder builder) {

@@ -33,8 +33,8 @@ class SchedulerCommandTests {
     private Path home;
 
     @BeforeAll
-    static void buildCommandLineInterface(@TempDir Path home) {
-        SampleProject.buildCommandLineInterface(home);
+    static void buildPrograms(@TempDir Path home) {
+        SampleProject.buildPrograms(home);
     }
 
     @Test

@@ -28,8 +28,8 @@ class SharedActorsTests {
     private Path home;
 
     @BeforeAll
-    static void buildCommandLineInterface(@TempDir Path home) {
-        SampleProject.buildCommandLineInterface(home);
+    static void buildPrograms(@TempDir Path home) {
+        SampleProject.buildPrograms(home);
     }
 
     @Test

@@ -25,8 +25,8 @@ class StartScriptTests {
     private final int apiPort = OrderServiceClient.freePort();
 
     @BeforeAll
-    static void buildCommandLineInterface(@TempDir Path home) {
-        SampleProject.buildCommandLineInterface(home);
+    static void buildPrograms(@TempDir Path home) {
+        SampleProject.buildPrograms(home);
     }
 
     @AfterEach
@@ -43,7 +43,7 @@ class StartScriptTests {
                 metadata: {name: statestore}
                 spec: {type: state.sqlite, version: v1, metadata: [{name: connectionString, value: orders.db}]}
                 """);
-        String java = BuildArtifacts.java() + " -XX:TieredStopAtLevel=1 -jar " + BuildArtifacts.orderService();
+        String java = String.join(" ", ExtractedJars.command(BuildArtifacts.orderService()));
         try (Program run = run("--sidecar=false", java)) {
             run.awaitLine(SERVING);
             assertThat(new OrderServiceClient(appPort).place("42").statusCode()).isEqualTo(200);

@@ -33,13 +33,14 @@ class TerminalWalkThroughTests {
     Path home;
 
     @BeforeAll
-    static void buildCommandLineInterface(@TempDir Path home) {
-        SampleProject.buildCommandLineInterface(home);
+    static void buildPrograms(@TempDir Path home) {
+        SampleProject.buildPrograms(home);
     }
 
     @Test
     void theSamplesRunInOneTerminalAndAreUsedFromAnother() throws IOException {
         Path project = SampleProject.create(home.resolve("project"), OrderServiceClient.freePort());
+        SampleProject.useOnlyTheFirstCompiler(project);
         Path resources = Files.createDirectories(project.resolve("order-service/.dapr/resources"));
         Files.writeString(resources.resolve("pubsub.yaml"), PUBSUB);
         Map<String, String> environment = Program.environment(home);

@@ -31,7 +31,7 @@ class ActorFailoverTests {
     private static final int HOSTS = 5;
     private static final int CLIENTS = 8;
     private static final int COUNTERS = 5;
-    private static final Duration DURATION = Duration.ofSeconds(Long.getLong("inlay.failover.seconds", 20));
+    private static final Duration DURATION = Duration.ofSeconds(Long.getLong("inlay.failover.seconds", 45));
     private static final long SEED = Long.getLong("inlay.failover.seed", System.nanoTime());
 
     @TempDir

@@ -42,12 +42,16 @@ class ReleasedChartsTests {
     @CsvSource({
         "002a84f9, inlay, default, ''",
         "9b05492e, inlay, default, ''",
+        "cedbf669, inlay, default, ''",
         "002a84f9, inlay, single-process, global.singleProcess.enabled=true",
         "9b05492e, inlay, single-process, global.singleProcess.enabled=true",
+        "cedbf669, inlay, single-process, global.singleProcess.enabled=true",
         "002a84f9, order-demo, default, redis.password=mine",
         "9b05492e, order-demo, default, redis.password=mine",
+        "cedbf669, order-demo, default, redis.password=mine",
         "002a84f9, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true",
-        "9b05492e, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true"
+        "9b05492e, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true",
+        "cedbf669, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true"
     })
     void theValuesOfAReleaseKeepItsObjectsAndTheirImmutableFields(
             String release, String chart, String variant, String values) throws IOException {
@@ -114,7 +118,9 @@ class ReleasedChartsTests {
     @CsvSource({
         "002a84f9, order-demo, Deployment zipkin",
         "9b05492e, order-demo, Deployment order-service",
-        "9b05492e, inlay, Deployment dapr-dashboard"
+        "9b05492e, inlay, Deployment dapr-dashboard",
+        "cedbf669, order-demo, Deployment order-service",
+        "cedbf669, inlay, Deployment dapr-dashboard"
     })
     void anUpgradeCanReuseTheValues(String release, String chart, String object) throws IOException {
         assertThat(withReusedValues(release, chart).render().names()).contains(object);

@@ -3,6 +3,7 @@ package dev.inlay.formats;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
+import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.state.StateStore;
@@ -21,9 +22,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /** A SQLite file or a Redis server with a fixture in it, and the runtime of the application {@code shop} that uses it. */
@@ -65,16 +69,35 @@ final class LoadedStore implements AutoCloseable {
     }
 
     ComponentManifest manifest() {
+        return manifest(Map.of());
+    }
+
+    ComponentManifest manifest(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(metadata);
+        all.putAll(more);
         all.put("actorStateStore", "true");
         return ComponentManifest.of("store", type, "v1", all, ResourceSource.of("test"))
                 .withInitTimeout(LIMIT);
     }
 
     InlayRuntime start(ComponentManifest... components) {
-        InlayRuntimes.Builder builder = InlayRuntimes.builder(
+        return start(builder(), components);
+    }
+
+    /** With one more type of components. */
+    InlayRuntime start(ComponentFactory factory, ComponentManifest... components) {
+        List<ComponentFactory> factories = new ArrayList<>(List.of(factory));
+        ServiceLoader.load(ComponentFactory.class).forEach(factories::add);
+        return start(builder().factories(factories), components);
+    }
+
+    private InlayRuntimes.Builder builder() {
+        return InlayRuntimes.builder(
                         RuntimeOptions.of("shop").withHostAddress("127.0.0.1").withInternalListenAddress("127.0.0.1"))
                 .time(time);
+    }
+
+    private InlayRuntime start(InlayRuntimes.Builder builder, ComponentManifest... components) {
         for (ComponentManifest component : components) {
             builder.component(component);
         }

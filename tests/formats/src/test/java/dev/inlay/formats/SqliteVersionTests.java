@@ -29,7 +29,8 @@ class SqliteVersionTests {
         "state.sqlite, 002a84f9/state.sql, migrations, 1, ''",
         "state.sqlite, 002a84f9/state.sql, migrations, 1, ?mode=ro",
         "nameresolution.sqlite, 002a84f9/names.sql, nr-migrations, 1, ''",
-        "pubsub.sqlite, 9b05492e/events-sqlite.sql, pubsub-migrations, 5, ''"
+        "pubsub.sqlite, 9b05492e/events-sqlite.sql, pubsub-migrations, 5, ''",
+        "lock.sqlite, cedbf669/locks-sqlite.sql, lock-migrations, 4, ''"
     })
     void aNewerFileIsRefusedForGoodAndStaysAsItIs(
             String type, String fixture, String row, int supported, String options) throws Exception {
@@ -50,7 +51,8 @@ class SqliteVersionTests {
     @CsvSource({
         "state.sqlite, 002a84f9/state.sql",
         "nameresolution.sqlite, 002a84f9/names.sql",
-        "pubsub.sqlite, 9b05492e/events-sqlite.sql"
+        "pubsub.sqlite, 9b05492e/events-sqlite.sql",
+        "lock.sqlite, cedbf669/locks-sqlite.sql"
     })
     void aNewFileHasTheTablesAndTheVersionOfTheRelease(String type, String fixture) throws Exception {
         Path file = folder.resolve("new.db");

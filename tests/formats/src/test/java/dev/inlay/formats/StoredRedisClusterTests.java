@@ -1,0 +1,44 @@
+package dev.inlay.formats;
+
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.redis.RedisClusterStoreFactory;
+import dev.inlay.testkit.redis.EmbeddedRedis;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+
+/** The members and jobs of a cluster of instances, in one Redis server. */
+@SuppressWarnings("NullAway.Init")
+class StoredRedisClusterTests extends StoredClusterKit {
+
+    @AutoClose
+    private static EmbeddedRedis redis;
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        redis = EmbeddedRedis.start();
+    }
+
+    @Override
+    protected Chosen chosen() {
+        return new Chosen(
+                1798369743127808L,
+                "11aebfe6-ed97-44bd-b437-74f9cfd29525",
+                37543,
+                "f935a787-f103-42d0-b7f5-15d8529e00be",
+                "c55d5a69cbd26e2a");
+    }
+
+    @Override
+    protected ComponentFactory factory() {
+        return new RedisClusterStoreFactory();
+    }
+
+    @Override
+    protected Map<String, String> load() throws IOException {
+        redis.commands().flushall();
+        RedisScript.load(new Fixture("cedbf669/cluster.redis"), redis);
+        return Map.of("redisHost", redis.address(), "readTimeout", "60s");
+    }
+}

@@ -13,25 +13,23 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Flux;
 
+@ExtendWith(SharedPostgres.class)
 @SuppressWarnings("NullAway.Init")
 class StoredPostgresEventsTests extends StoredEventsKit {
 
-    @AutoClose
-    private static PostgresServer server;
+    private final PostgresServer server;
 
     private String database;
     private JdbcTemplate sql;
 
-    @BeforeAll
-    static void startServer() throws IOException {
-        server = PostgresServer.start();
+    StoredPostgresEventsTests(PostgresServer server) {
+        this.server = server;
     }
 
     @BeforeEach

@@ -1,0 +1,39 @@
+package dev.inlay.brokers;
+
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.formats.StoredClusterKit;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Map;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SharedPostgres.class)
+class StoredPostgresClusterTests extends StoredClusterKit {
+
+    private final PostgresServer server;
+
+    StoredPostgresClusterTests(PostgresServer server) {
+        this.server = server;
+    }
+
+    @Override
+    protected Chosen chosen() {
+        return new Chosen(
+                1798370105565431L,
+                "2fa8cdbd-397b-4d9a-8f1d-26dbb8d033d8",
+                32975,
+                "2eea68ab-5dbd-4949-a78d-6c28e589ba8f",
+                "a29b744c9b41ca2f");
+    }
+
+    @Override
+    protected ComponentFactory factory() {
+        return new PostgresClusterStoreFactory();
+    }
+
+    @Override
+    protected Map<String, String> load() throws IOException, SQLException {
+        return LoadedDatabase.of(server, "cedbf669/cluster-postgresql.sql").metadata();
+    }
+}

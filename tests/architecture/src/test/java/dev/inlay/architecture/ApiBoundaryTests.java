@@ -41,8 +41,8 @@ class ApiBoundaryTests {
             .and()
             .resideOutsideOfPackages(NO_LIBRARY)
             .should(notExpose("plumbing", ApiBoundaryTests::isPlumbing, member -> !isMarked(member)))
-            .because("nobody can use such a signature without plumbing; make the type API, or mark the member or its"
-                    + " class @InternalApi");
+            .because("nobody can use such a signature without plumbing; make the type API, or make the member"
+                    + " package-private, or move it to a package named internal");
 
     @ArchTest
     static final ArchRule signaturesThatKeepLinkingContainNoInternalPackage = classes()

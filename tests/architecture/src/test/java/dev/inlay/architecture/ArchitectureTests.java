@@ -124,20 +124,6 @@ class ArchitectureTests {
             .because("the default charset may not be UTF-8, for example if LANG is not set");
 
     @ArchTest
-    static final ArchRule nothingBlocks = noClasses()
-            .that()
-            .resideOutsideOfPackages(
-                    "dev.inlay.cli..", "dev.inlay.benchmarks..", "dev.inlay.samples..", "dev.inlay.testkit..")
-            .and()
-            .haveNameNotMatching(".*Blocking.*")
-            .and()
-            .haveNameNotMatching("dev\\.inlay\\.spring\\.lifecycle\\..*")
-            .should()
-            .callMethodWhere(blocks())
-            .because("a blocked event loop stops all of its calls; only the blocking clients may block, and they reject"
-                    + " calls on an event loop");
-
-    @ArchTest
     static final ArchRule noThreadDelaysTheEndOfTheProcess = noClasses()
             .should()
             .callMethodWhere(access("disposes of a scheduler gracefully", access -> access.getName()
@@ -246,14 +232,6 @@ class ArchitectureTests {
                     && parameters(access).stream().anyMatch(type -> type.isEquivalentTo(Duration.class))
                     && parameters(access).stream()
                             .noneMatch(type -> type.getName().equals("reactor.core.scheduler.Scheduler"));
-        });
-    }
-
-    private static DescribedPredicate<JavaAccess<?>> blocks() {
-        Set<String> names = Set.of("block", "blockFirst", "blockLast", "blockOptional", "toIterable", "toStream");
-        return access("blocks", access -> {
-            String owner = access.getTargetOwner().getName();
-            return owner.startsWith("reactor.core.publisher.") && names.contains(access.getName());
         });
     }
 

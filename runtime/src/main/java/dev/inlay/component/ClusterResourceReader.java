@@ -37,9 +37,14 @@ public final class ClusterResourceReader {
 
     private final AppIdentity app;
 
-    /** @param app the application; its namespace and app id decide which resources apply */
+    /**
+     * Can read a file, so that {@link #read}, which event loops call, never does.
+     *
+     * @param app the application; its namespace and app id decide which resources apply
+     */
     public ClusterResourceReader(AppIdentity app) {
         this.app = app;
+        KnownFields.load();
     }
 
     /**

@@ -49,6 +49,11 @@ final class KnownFields {
         this.warnings = warnings;
     }
 
+    /** Reads the list from its file, unless that has happened. */
+    static void load() {
+        // The initializer of the class does it.
+    }
+
     private static Map<String, Names> read() {
         Map<String, Names> byPath = new HashMap<>();
         try (InputStream list = KnownFields.class.getResourceAsStream(LIST)) {

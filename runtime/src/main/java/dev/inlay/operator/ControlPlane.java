@@ -2,6 +2,7 @@ package dev.inlay.operator;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ClusterResourceReader;
 import dev.inlay.health.Readiness;
 import dev.inlay.identity.IdentityRequest;
 import dev.inlay.identity.IdentityTls;
@@ -45,6 +46,7 @@ public final class ControlPlane {
 
     private final ControlPlaneOptions options;
     private final AppIdentity app;
+    private final ClusterResourceReader reader;
     private final TrustAnchors anchors;
     private final UnaryOperator<@Nullable String> environment;
     private final TimeSource time;
@@ -57,7 +59,7 @@ public final class ControlPlane {
             @Nullable OperatorSource operator) {}
 
     /**
-     * Creates the control plane without connecting.
+     * Creates the control plane without connecting. Reads a file, so not for an event loop.
      *
      * @throws IllegalArgumentException if the trust anchors are invalid
      */
@@ -68,6 +70,7 @@ public final class ControlPlane {
             TimeSource time) {
         this.options = options;
         this.app = app;
+        this.reader = new ClusterResourceReader(app);
         this.anchors = TrustAnchors.of(options.trustAnchors(), "the environment variable DAPR_TRUST_ANCHORS");
         this.environment = environment;
         this.time = time;
@@ -128,7 +131,7 @@ public final class ControlPlane {
                 .disableRetry()
                 .keepAliveTime(KEEP_ALIVE_MINUTES, TimeUnit.MINUTES)
                 .build();
-        return new OperatorSource(options.operatorAddress(), app, options.configuration(), connect, time);
+        return new OperatorSource(options.operatorAddress(), app, reader, options.configuration(), connect, time);
     }
 
     private Mono<ControlPlaneSettings> loadManifests(Connection connection, Readiness readiness) {

@@ -65,13 +65,14 @@ final class OperatorSource implements ManifestSource {
     OperatorSource(
             String address,
             AppIdentity app,
+            ClusterResourceReader reader,
             @Nullable String configuration,
             Supplier<ManagedChannel> connect,
             TimeSource time) {
         this.address = address;
         this.configuration = configuration;
         this.calls = new OperatorCalls(connect, app.namespaceOrDefault(), time);
-        this.cache = new ResourceCache(new ClusterResourceReader(app), configuration);
+        this.cache = new ResourceCache(reader, configuration);
         this.connectionLogger = new OperatorConnectionLogger(address);
         this.time = time;
     }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ClusterResourceReader;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.Manifests;
 import dev.inlay.component.MetadataItem;
@@ -172,6 +173,7 @@ class OperatorSourceTests {
         OperatorSource impostor = track(new OperatorSource(
                 cluster.operatorAddress(),
                 APP,
+                new ClusterResourceReader(APP),
                 null,
                 () -> NettyChannelBuilder.forTarget(
                                 cluster.operatorAddress(),
@@ -286,6 +288,7 @@ class OperatorSourceTests {
         return track(new OperatorSource(
                 cluster.operatorAddress(),
                 APP,
+                new ClusterResourceReader(APP),
                 configuration,
                 () -> NettyChannelBuilder.forTarget(
                                 cluster.operatorAddress(),

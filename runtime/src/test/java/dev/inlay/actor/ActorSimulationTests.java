@@ -2,7 +2,7 @@ package dev.inlay.actor;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +18,9 @@ class ActorSimulationTests {
     @Test
     void noUpdateIsLostAndEveryActorWorksAgain() {
         Long fixed = Long.getLong("inlay.actors.seed");
+        Random seeds = new Random(Long.getLong("inlay.seed", 1));
         for (int hours = 0; hours < HOURS; hours += HOURS_OF_A_RUN) {
-            long seed = fixed == null ? ThreadLocalRandom.current().nextLong() : fixed;
+            long seed = fixed == null ? seeds.nextLong() : fixed;
             run(seed, true);
         }
     }

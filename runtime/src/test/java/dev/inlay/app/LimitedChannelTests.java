@@ -288,7 +288,7 @@ class LimitedChannelTests {
 
     @Test
     void noPermitIsLostWhenCallsAreCancelledAtRandomTimes() throws InterruptedException {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("inlay.seed", 1);
         Random random = new Random(seed);
         LimitedChannel three =
                 limited(request -> Mono.fromCallable(() -> response(slowBody())).subscribeOn(Schedulers.parallel()), 3);

@@ -110,7 +110,7 @@ class ResourceLoaderFuzzTests {
     @Test
     @Timeout(600)
     void damagedManifestsResultInResourcesOrFaults() {
-        long seed = Long.getLong("inlay.fuzz.seed", new Random().nextLong());
+        long seed = Long.getLong("inlay.fuzz.seed", Long.getLong("inlay.seed", 1));
         System.out.println("fuzzing the manifest loader with -Dinlay.fuzz.seed=" + seed);
         Random random = new Random(seed);
         int accepted = 0;

@@ -99,7 +99,7 @@ class CutCallsTests {
 
     @Test
     void aCallReachesTheApplicationAtMostOnceUnlessItsVerbOrAPolicyAllowsRetries() {
-        long seed = Long.getLong("inlay.cuts.seed", System.nanoTime());
+        long seed = Long.getLong("inlay.cuts.seed", Long.getLong("inlay.seed", 1));
         int count = Integer.getInteger("inlay.cuts.cases", 300);
         Random random = new Random(seed);
         List<End> ends = new ArrayList<>();

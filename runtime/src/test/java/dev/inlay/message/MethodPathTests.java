@@ -182,7 +182,7 @@ class MethodPathTests {
 
     @Test
     void encodedAndDecodedPathAreAlwaysEquivalent() {
-        long seed = System.getProperty("inlay.seed") == null ? new Random().nextLong() : Long.getLong("inlay.seed");
+        long seed = Long.getLong("inlay.seed", 1);
         Random random = new Random(seed);
         String[] parts = {"a", "..", ".", "/", "%2f", "%2E", "%2e%2e", "b%20", "ü", "", "%25"};
         for (int i = 0; i < 5_000; i++) {

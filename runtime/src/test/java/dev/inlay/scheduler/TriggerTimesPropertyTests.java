@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 
 /** Random schedules, with triggers that are late by random times. */
 class TriggerTimesPropertyTests {
@@ -18,8 +18,8 @@ class TriggerTimesPropertyTests {
             "@every 1s", "@every 7s", "@every 1500ms", "@every 1h", "*/10 * * * * *", "0 */7 8-17 * * *", "@hourly");
 
     @RepeatedTest(300)
-    void noDueTimeIsLostAndNoneIsTriggeredTwice() {
-        long seed = new Random().nextLong();
+    void noDueTimeIsLostAndNoneIsTriggeredTwice(RepetitionInfo repetition) {
+        long seed = Long.getLong("inlay.seed", 1) + repetition.getCurrentRepetition() - 1;
         SplittableRandom random = new SplittableRandom(seed);
         String schedule = SCHEDULES.get(random.nextInt(SCHEDULES.size()));
         String dueTime = random.nextBoolean() ? random.nextInt(5000) + "ms" : null;

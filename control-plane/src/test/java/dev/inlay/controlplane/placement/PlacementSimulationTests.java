@@ -19,7 +19,8 @@ class PlacementSimulationTests {
     @Test
     void noActorRunsTwiceAndAllHostsAgreeAfterEachDisturbance() {
         Long repeated = Long.getLong("inlay.placement.seed");
-        LongStream seeds = repeated == null ? new Random().longs(RUNS) : LongStream.of(repeated);
+        LongStream seeds =
+                repeated == null ? new Random(Long.getLong("inlay.seed", 1)).longs(RUNS) : LongStream.of(repeated);
         seeds.forEach(seed -> assertThatNoException()
                 .as("repeat with -Dinlay.placement.seed=%d", seed)
                 .isThrownBy(() ->

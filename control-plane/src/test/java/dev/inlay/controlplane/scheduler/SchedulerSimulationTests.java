@@ -113,7 +113,7 @@ class SchedulerSimulationTests {
     @Test
     void losesNoJobAndRepeatsNoneAfterItsResultWhateverFails() {
         Long only = Long.getLong("inlay.scheduler.seed");
-        long seed = only == null ? new Random().nextLong(1L << 40) : only;
+        long seed = only == null ? new Random(Long.getLong("inlay.seed", 1)).nextLong(1L << 40) : only;
         Duration simulated = simulate(seed);
         while (only == null && simulated.compareTo(SIMULATED) < 0) {
             simulated = simulated.plus(simulate(++seed));

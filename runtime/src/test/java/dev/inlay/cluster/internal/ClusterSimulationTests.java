@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterSimulationTests {
 
-    private static final long SEED = Long.getLong("inlay.cluster.seed", 1);
+    private static final long SEED = Long.getLong("inlay.cluster.seed", Long.getLong("inlay.seed", 1));
     private static final Duration STEP = ofMillis(50);
 
     private final Random random = new Random(SEED);

@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
@@ -33,8 +33,8 @@ class LocalJobSchedulerSimulationTests {
     private static final int TROUBLED_SECONDS = 3600;
     private static final int MAX_PERIOD = 60;
 
-    private final long seed = new Random().nextLong();
-    private final SplittableRandom random = new SplittableRandom(seed);
+    private long seed;
+    private SplittableRandom random;
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final TimeSource time = TimeSource.of(clock);
     private final Map<JobKey, StoredJob> disk = new HashMap<>();
@@ -92,7 +92,9 @@ class LocalJobSchedulerSimulationTests {
     }
 
     @RepeatedTest(30)
-    void noDueTimeIsLostAndNoneIsTriggeredAgainByTheSameProcess() {
+    void noDueTimeIsLostAndNoneIsTriggeredAgainByTheSameProcess(RepetitionInfo repetition) {
+        seed = Long.getLong("inlay.seed", 1) + repetition.getCurrentRepetition() - 1;
+        random = new SplittableRandom(seed);
         Map<String, Integer> periods = new TreeMap<>();
         for (int i = 0; i < JOBS; i++) {
             int period = 5 + random.nextInt(MAX_PERIOD - 4);

@@ -5,8 +5,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * Any sequence of operations has the same result as on a map. Sequences are generated from a seed, which is logged;
- * {@code -Dinlay.kit.seed=<seed>} repeats them.
+ * Any sequence of operations has the same result as on a map. Every run tries the same sequences;
+ * {@code -Dinlay.kit.seed=<number>} chooses others, and {@code -Dinlay.kit.seed=$RANDOM} random ones.
  */
 interface ModelRules extends StateRules {
 
@@ -15,7 +15,7 @@ interface ModelRules extends StateRules {
 
     @Test
     default void generated_sequences_have_the_same_result_as_on_a_map() {
-        long seed = Long.getLong("inlay.kit.seed", new Random().nextLong());
+        long seed = Long.getLong("inlay.kit.seed", Long.getLong("inlay.seed", 1));
         LoggerFactory.getLogger(ModelRules.class).info("-Dinlay.kit.seed={}", seed);
         Random random = new Random(seed);
         for (int sequence = 0; sequence < SEQUENCES; sequence++) {

@@ -67,7 +67,7 @@ class ActorFailoverTests {
             for (int i = 0; i < CUSTOMERS; i++) {
                 results.add(customers.submit(customer("customer" + i, new Random(i), end)));
             }
-            disturb(new Random(), end);
+            disturb(new Random(Long.getLong("inlay.failover.seed", Long.getLong("inlay.seed", 1))), end);
             for (Future<Void> result : results) {
                 result.get();
             }

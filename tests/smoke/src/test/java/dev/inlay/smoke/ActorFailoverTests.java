@@ -32,7 +32,7 @@ class ActorFailoverTests {
     private static final int CLIENTS = 8;
     private static final int COUNTERS = 5;
     private static final Duration DURATION = Duration.ofSeconds(Long.getLong("inlay.failover.seconds", 45));
-    private static final long SEED = Long.getLong("inlay.failover.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("inlay.failover.seed", Long.getLong("inlay.seed", 1));
 
     @TempDir
     private Path home;

@@ -44,7 +44,7 @@ import reactor.core.publisher.Mono;
 class HttpFuzzTests {
 
     private static final int CASES = Integer.getInteger("inlay.fuzz.cases", 1000);
-    private static final long SEED = Long.getLong("inlay.fuzz.seed", new Random().nextLong());
+    private static final long SEED = Long.getLong("inlay.fuzz.seed", Long.getLong("inlay.seed", 1));
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final Set<String> KNOWN_ERRORS =
             ErrorCatalogue.all().map(ErrorCode::code).collect(Collectors.toSet());

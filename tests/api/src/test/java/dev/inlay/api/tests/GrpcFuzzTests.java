@@ -118,7 +118,7 @@ class GrpcFuzzTests {
 
     @Test
     void respondsToRandomCallsWithMeaningfulErrors() throws Exception {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("inlay.fuzz.seed", Long.getLong("inlay.seed", 1));
         LoggerFactory.getLogger(GrpcFuzzTests.class).info("seed {}", seed);
         Random random = new Random(seed);
         List<String> methods = new ArrayList<>(List.of("no.Such/Service", dapr("NoSuchMethod")));

@@ -24,7 +24,7 @@ abstract class BrokerFaults {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerFaults.class);
 
     static final int SECONDS = Integer.getInteger("inlay.faults.seconds", 20);
-    static final long SEED = Long.getLong("inlay.faults.seed", System.nanoTime());
+    static final long SEED = Long.getLong("inlay.faults.seed", Long.getLong("inlay.seed", 1));
 
     /** The time between two faults is up to twice as long. */
     static final int PAUSE_MILLIS = 2_000;

@@ -48,12 +48,12 @@ final class OrderProcess {
                         "--spring.main.keep-alive=true");
         OrderProcess orders = new OrderProcess(application);
         for (int i = 0; i < Integer.parseInt(arguments[2]); i++) {
-            new Thread(orders::placeOrders, "orders-" + i).start();
+            Random random = new Random(Long.parseLong(arguments[3]) + i);
+            new Thread(() -> orders.placeOrders(random), "orders-" + i).start();
         }
     }
 
-    private void placeOrders() {
-        Random random = new Random();
+    private void placeOrders(Random random) {
         while (true) {
             try {
                 int key = random.nextInt(KEYS);

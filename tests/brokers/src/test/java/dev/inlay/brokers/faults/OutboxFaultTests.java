@@ -152,7 +152,12 @@ class OutboxFaultTests {
     }
 
     private ChildProcess startPublisher(int threads) throws IOException {
-        return start(OrderProcess.class, manifests().toString(), databaseUrl, Integer.toString(threads));
+        return start(
+                OrderProcess.class,
+                manifests().toString(),
+                databaseUrl,
+                Integer.toString(threads),
+                Long.toString(BrokerFaults.SEED));
     }
 
     private ChildProcess start(Class<?> main, String... arguments) {

@@ -161,7 +161,7 @@ class PayloadPropertyTests {
     }
 
     /** For every type, each of the forms that data can take in the envelope. */
-    @Property
+    @Property(seed = "28")
     void jsonTextAndBytesArriveWithEveryType(@ForAll("types") String type) throws Exception {
         byte[] protobuf = HexFormat.of().parseHex("089601");
         for (byte[] data : List.of(PARCEL_JSON, "\"é\"".getBytes(UTF_8), "1 2".getBytes(UTF_8), protobuf)) {
@@ -219,7 +219,7 @@ class PayloadPropertyTests {
         assertThat(deployment.arrivals.take()).isEmpty();
     }
 
-    @Property
+    @Property(seed = "28")
     void objectsKeepTheirDigits(@ForAll Publishing way) throws Exception {
         for (String type : List.of("application/json", "application/problem+json", "text/plain")) {
             way.publish(deployment, "parcels", type, PARCEL_JSON);

@@ -8,7 +8,7 @@ import reactor.blockhound.integration.BlockHoundIntegration;
 
 /**
  * Configures which blocking calls BlockHound accepts on event loops. They only take locks that are held for
- * microseconds and never during I/O, read and write files that never block, or wait on a thread that serves no calls.
+ * microseconds and never during I/O, or read and write files that never block.
  */
 @InternalApi
 public final class AllowedBlockingCalls implements BlockHoundIntegration {
@@ -45,10 +45,6 @@ public final class AllowedBlockingCalls implements BlockHoundIntegration {
         // The AWS SDK waits for its connections to close on Netty's global executor, which is no event loop.
         builder.allowBlockingCallsInside(
                 "software.amazon.awssdk.http.nio.netty.internal.BetterSimpleChannelPool", "close");
-        // Fabric8's mock of the API server waits for the sender of a watch that has ended, on an event loop that only the mock uses.
-        for (String method : List.of("onClosed", "onFailure")) {
-            builder.allowBlockingCallsInside("io.fabric8.kubernetes.client.server.mock.WatchEventsListener", method);
-        }
         LETTUCE_LOCKS.forEach((type, methods) ->
                 methods.forEach(method -> builder.allowBlockingCallsInside("io.lettuce.core." + type, method)));
     }

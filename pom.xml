@@ -629,10 +629,10 @@
                   <message>Inlay builds with JDK 17 or later.</message>
                 </requireJavaVersion>
                 <requireProperty>
-                  <!-- Helm wants Semantic Versioning; a tag of an image has no + and at most 128 characters. docker-bake.hcl has it, too. -->
+                  <!-- Helm wants Semantic Versioning; the tag of an image has no +, and becomes a label of Kubernetes. docker-bake.hcl has it, too. -->
                   <property>revision</property>
-                  <regex>(?!.{129})(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}(-(0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*))*)?</regex>
-                  <regexMessage>-Drevision: '${revision}' cannot be the version of a chart and the tag of an image (expected: three numbers without leading zeros and an optional suffix, such as 1.2.3 or 1.2.3-rc.1; no +, at most 128 characters)</regexMessage>
+                  <regex>(?!.{64}|.*-$)(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}(-(0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9]\d*|\d*[A-Za-z-][0-9A-Za-z-]*))*)?</regex>
+                  <regexMessage>-Drevision: '${revision}' cannot be the version of a chart and the tag of an image (expected: three numbers without leading zeros and an optional suffix, such as 1.2.3 or 1.2.3-rc.1; no +, no - at the end, at most 63 characters)</regexMessage>
                 </requireProperty>
               </rules>
             </configuration>
@@ -831,38 +831,12 @@
       <!-- ./mvnw -Pquick -pl runtime -am test -Dtest=StateClientTests: compiles only the files that have changed. -->
       <id>quick</id>
       <properties>
+        <!-- The callers of a changed class may be outdated, and deleted classes remain, so no other build uses them. -->
+        <classes.folder>quick/</classes.folder>
+        <application.classes.folder>quick/</application.classes.folder>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- The users of a changed class may be outdated now. Without these lists the next ordinary build compiles all. -->
-                <id>forget-compiled-sources</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}/maven-status</directory>
-                      <includes>
-                        <include>**/inputFiles.lst</include>
-                      </includes>
-                    </fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- ./mvnw -Plint test-compile: static analysis and format, which a user's build does not need. -->

@@ -7,11 +7,20 @@ set -u
 INLAY_TEST_TOTALS=$(mktemp) || exit
 export INLAY_TEST_TOTALS
 trap 'rm -f "$INLAY_TEST_TOTALS"' EXIT
-# Ctrl-C ends Maven, and this script after it.
-trap : INT
 
-"$@"
-status=$?
+# Only while its command runs in the background can a script pass a signal on. But there SIGINT is ignored, which tests need, and
+# only GNU's env can undo that.
+if env --default-signal=INT true 2>/dev/null; then
+  env --default-signal=INT,QUIT "$@" &
+  maven=$!
+  trap 'kill "$maven" 2>/dev/null; wait "$maven"' HUP INT TERM
+  wait "$maven"
+  status=$?
+else
+  trap : INT
+  "$@"
+  status=$?
+fi
 if [ $status -eq 0 ]; then outcome=SUCCESS; else outcome=FAILURE; fi
 awk -v outcome=$outcome '
   { passed += $1; failed += $2; skipped += $3 }

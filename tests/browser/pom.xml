@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-browser-tests</artifactId>
   <name>Inlay :: tests :: browser</name>
-  <description>The dashboard in Chromium, with the samples. Run ./mvnw verify first, then ./mvnw -Pbrowser -pl tests/browser verify</description>
+  <description>The dashboard in Chromium, with the samples. Run ./mvnw package -DskipTests first, then ./mvnw -Pbrowser -pl tests/browser verify</description>
 
   <properties>
     <axe.version>4.11.1</axe.version>

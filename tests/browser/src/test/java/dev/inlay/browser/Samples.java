@@ -55,7 +55,7 @@ final class Samples implements AutoCloseable {
     static Path artifact(String path) {
         Path file = ROOT.resolve(path);
         if (!Files.isRegularFile(file)) {
-            throw new IllegalStateException(file + " does not exist. Run ./mvnw verify to build it.");
+            throw new IllegalStateException(file + " does not exist. Run ./mvnw package -DskipTests to build it.");
         }
         return file;
     }

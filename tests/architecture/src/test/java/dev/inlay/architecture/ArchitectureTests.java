@@ -81,15 +81,15 @@ class ArchitectureTests {
                     + " sidecar");
 
     @ArchTest
-    static final ArchRule componentsDoNotDependOnEachOther = slices().matching(
-                    "dev.inlay.component.(local|sqlite|redis|kafka|rabbitmq|postgres|mdns|middleware|kubernetes|pluggable"
-                            + "|crypto|mongodb|mqtt|mysql|s3|smtp|vault)..")
+    static final ArchRule componentsDoNotDependOnEachOther = slices().assignedFrom(new Packages(
+                    "dev.inlay.component.", name -> List.of(COMPONENT_MODULES).contains(name + "..")))
             .should()
             .notDependOnEachOther()
             .because("applications can use any subset of the component modules");
 
     @ArchTest
-    static final ArchRule packagesHaveNoCyclicDependencies = slices().matching("dev.inlay.(*)..")
+    static final ArchRule packagesHaveNoCyclicDependencies = slices().assignedFrom(
+                    new Packages("dev.inlay.", name -> true))
             .should()
             .beFreeOfCycles()
             // Component modules share the package prefix dev.inlay.component, but are separate modules.

@@ -2,6 +2,7 @@ package dev.inlay.smoke;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,16 +11,16 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An HTTP client for a local server, with shortcuts for the API of order-service. */
 final class OrderServiceClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** The system may give a port again that no program listens on yet. */
-    private static final Set<Integer> USED_PORTS = ConcurrentHashMap.newKeySet();
+    /** Below the ports that the system gives to other programs while one starts, and apart from those of the other JVM with tests. */
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 100) * 200);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -30,8 +31,10 @@ final class OrderServiceClient {
     }
 
     static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return USED_PORTS.add(socket.getLocalPort()) ? socket.getLocalPort() : freePort();
+        try (ServerSocket socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
+            return socket.getLocalPort();
+        } catch (BindException inUse) {
+            return freePort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,7 +24,9 @@ abstract class BrokerFaults {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerFaults.class);
 
     static final int SECONDS = Integer.getInteger("inlay.faults.seconds", 20);
-    static final long SEED = Long.getLong("inlay.faults.seed", Long.getLong("inlay.seed", 1));
+
+    /** With the default, the first five faults are one of each kind. */
+    static final long SEED = Long.getLong("inlay.faults.seed", Long.getLong("inlay.seed", 3));
 
     /** The time between two faults is up to twice as long. */
     static final int PAUSE_MILLIS = 2_000;
@@ -59,7 +61,7 @@ abstract class BrokerFaults {
                 EventFlow events = new EventFlow(folder, component(port))) {
             await().atMost(Duration.ofMinutes(2)).until(events::isFlowing);
             long end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-            while (System.nanoTime() < end) {
+            while (faults < 5 || System.nanoTime() < end) {
                 Thread.sleep(PAUSE_MILLIS / 2 + random.nextInt(PAUSE_MILLIS));
                 int fault = random.nextInt(10);
                 faults++;

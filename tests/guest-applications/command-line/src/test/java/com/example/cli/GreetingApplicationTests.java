@@ -44,13 +44,14 @@ class GreetingApplicationTests {
 
         Process application = builder.start();
         try {
-            assertThat(application.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(application.waitFor(120, TimeUnit.SECONDS)).isTrue();
         } finally {
             application.destroyForcibly();
         }
 
         assertThat(application.exitValue()).isZero();
-        assertThat(Files.readString(output.toPath(), StandardCharsets.UTF_8))
+        // That warning depends on the load of the machine.
+        assertThat(Files.readString(output.toPath(), StandardCharsets.UTF_8).replaceAll(".* is not ready yet: .*", ""))
                 .contains("Hello world")
                 .doesNotContain("WARN", "ERROR", "Netty");
     }

@@ -71,9 +71,10 @@ class OutboxFaultTests {
             int faults = 0;
             long end =
                     System.nanoTime() + Duration.ofSeconds(BrokerFaults.SECONDS).toNanos();
-            for (; System.nanoTime() < end; faults++) {
+            for (; faults < 5 || System.nanoTime() < end; faults++) {
                 Thread.sleep(BrokerFaults.PAUSE_MILLIS / 2 + random.nextInt(BrokerFaults.PAUSE_MILLIS));
-                switch (random.nextInt(7)) {
+                // Each kind once at first, because a run has only a few faults.
+                switch (faults < 5 ? faults : random.nextInt(7)) {
                     case 0 -> {
                         broker.kill();
                         Thread.sleep(random.nextInt(BrokerFaults.PAUSE_MILLIS));

@@ -21,7 +21,9 @@ class GreetingApplicationTests {
     void printsAGreeting(CapturedOutput output) {
         GreetingApplication.main(new String[] {"--name=Ada"});
 
-        assertThat(output).contains("Hello Ada").doesNotContain("Netty", "Tomcat", "WARN", "ERROR");
+        assertThat(withoutSlowStart(output.getAll()))
+                .contains("Hello Ada")
+                .doesNotContain("Netty", "Tomcat", "WARN", "ERROR");
     }
 
     /**
@@ -50,9 +52,13 @@ class GreetingApplicationTests {
         }
 
         assertThat(application.exitValue()).isZero();
-        // That warning depends on the load of the machine.
-        assertThat(Files.readString(output.toPath(), StandardCharsets.UTF_8).replaceAll(".* is not ready yet: .*", ""))
+        assertThat(withoutSlowStart(Files.readString(output.toPath(), StandardCharsets.UTF_8)))
                 .contains("Hello world")
                 .doesNotContain("WARN", "ERROR", "Netty");
+    }
+
+    /** That warning depends on the load of the machine. */
+    private static String withoutSlowStart(String log) {
+        return log.replaceAll(".* is not ready yet: .*", "");
     }
 }

@@ -45,6 +45,7 @@ class KafkaFaultTests extends BrokerFaults {
                 spec:
                   type: pubsub.kafka
                   version: v1
+                  initTimeout: 2m
                   metadata:
                   - {name: brokers, value: "127.0.0.1:%d"}
                   - {name: authType, value: none}

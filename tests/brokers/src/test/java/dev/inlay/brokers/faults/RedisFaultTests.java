@@ -61,6 +61,7 @@ class RedisFaultTests extends BrokerFaults {
                 spec:
                   type: pubsub.redis
                   version: v1
+                  initTimeout: 2m
                   metadata:
                   - {name: redisHost, value: "127.0.0.1:%d"}
                   - {name: singleActiveConsumer, value: "true"}

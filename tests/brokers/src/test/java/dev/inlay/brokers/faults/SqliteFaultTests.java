@@ -33,6 +33,7 @@ class SqliteFaultTests extends BrokerFaults {
                 spec:
                   type: pubsub.sqlite
                   version: v1
+                  initTimeout: 2m
                   metadata:
                   - {name: connectionString, value: %s}
                   - {name: processingTimeout, value: 3s}

@@ -198,6 +198,7 @@ class DeployedLibrariesTests {
                 .contains("tag: " + REVISION)
                 .isEqualTo(Files.readString(source.resolve("values.yaml")).replace("0.1.0-SNAPSHOT", REVISION));
         assertThat(source.resolve("Chart.yaml")).content().doesNotContain(REVISION);
+        assertThat(source.resolve("values.yaml")).content().doesNotContain(REVISION);
     }
 
     @ParameterizedTest

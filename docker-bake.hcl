@@ -12,7 +12,7 @@ variable "TAG" {
 # What pom.xml accepts as its revision; empty for its default. Other tags, such as latest, then share one build with Compose.
 function "revision" {
   params = [tag]
-  result = tag == "0.1.0-SNAPSHOT" ? "" : try(regex("^v?((?:0|[1-9][0-9]*)(?:[.](?:0|[1-9][0-9]*)){2}(?:-(?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(?:[.](?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?)$", tag)[0], "")
+  result = tag == "0.1.0-SNAPSHOT" || can(regex("^v?[0-9].{63}|-$", tag)) ? "" : try(regex("^v?((?:0|[1-9][0-9]*)(?:[.](?:0|[1-9][0-9]*)){2}(?:-(?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(?:[.](?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?)$", tag)[0], "")
 }
 
 group "default" {

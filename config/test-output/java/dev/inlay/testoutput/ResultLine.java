@@ -25,6 +25,7 @@ public final class ResultLine implements LauncherSessionListener, TestExecutionL
     /** Tests of the compatibility kits start launchers of their own, whose tests are meant to fail. */
     private static final AtomicBoolean INSTALLED = new AtomicBoolean();
 
+    /** Bound to the stream of before the tests, whose output is captured. */
     private final Consumer<String> console = System.out::println;
 
     private TestPlan plan;

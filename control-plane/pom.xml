@@ -84,6 +84,10 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <!-- Another module is a folder in the phase test and a jar in verify, which would count as a change of the sources. -->
+          <ignoreProjectDependencies>true</ignoreProjectDependencies>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -333,7 +337,7 @@
         <!-- The training starts all roles from the jar, which tests them on this generation. -->
         <programs.linked>false</programs.linked>
         <!-- The program is shipped on Spring Boot 3.5, where its simulations and crashes are tested. -->
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups>slow &amp; !boot4</excludedGroups>
       </properties>
     </profile>
   </profiles>

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the script {@code inlay} and the commands have built, with a stand-in for Maven that records its arguments. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "they are scripts of a shell")
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class CheckoutBuildTests {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();

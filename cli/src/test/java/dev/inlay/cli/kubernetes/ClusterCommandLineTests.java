@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cluster, which are created more than an hour before the command runs.
  */
 @EnableKubernetesMockClient(crud = true, https = false)
+@Tag("slow")
 class ClusterCommandLineTests {
 
     private static final String FOLDER = "kubernetes-command-lines";

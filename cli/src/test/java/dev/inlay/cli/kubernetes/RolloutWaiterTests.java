@@ -21,11 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waiting for a rollout, against a mock API server. The clock advances by a minute between checks. */
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class RolloutWaiterTests {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

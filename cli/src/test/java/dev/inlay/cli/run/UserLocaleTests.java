@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command in a JVM of its own, with an ASCII locale. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no sh")
+@Tag("slow")
 class UserLocaleTests {
 
     @TempDir

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.netty.ByteBufFlux;
@@ -44,6 +45,8 @@ import reactor.netty.resources.LoopResources;
 /** The server against a mock API server. */
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
+@Tag("boot4")
 class InjectorServerTests {
 
     private static final String WEBHOOK = "dapr-sidecar-injector";

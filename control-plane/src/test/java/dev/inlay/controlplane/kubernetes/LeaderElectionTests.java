@@ -20,10 +20,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 @EnableKubernetesMockClient(crud = true, https = false)
+@Tag("slow")
+@Tag("boot4")
 class LeaderElectionTests {
 
     private static final String NAMESPACE = "dapr-system";

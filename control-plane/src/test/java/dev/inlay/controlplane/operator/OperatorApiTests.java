@@ -22,11 +22,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The methods of the operator's API that return resources, against a mock API server. */
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
+@Tag("boot4")
 class OperatorApiTests {
 
     KubernetesClient client;

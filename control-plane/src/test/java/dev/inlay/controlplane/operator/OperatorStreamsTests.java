@@ -17,11 +17,14 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The streams of resource changes, against a mock API server. */
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
+@Tag("boot4")
 class OperatorStreamsTests {
 
     KubernetesClient client;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -21,6 +22,8 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 /** Which pods the watchdog deletes, against a mock API server and in virtual time. */
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
+@Tag("boot4")
 class WatchdogTests {
 
     KubernetesClient client;

@@ -27,6 +27,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,8 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** The root certificate is kept, whatever happens to the Secret and the ConfigMap that store it. */
 @EnableKubernetesMockClient(crud = true, https = false)
+@Tag("slow")
+@Tag("boot4")
 class CertificateAuthorityTests {
 
     private static final String NAMESPACE = "dapr-system";

@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(crud = true, https = false)
+@Tag("slow")
+@Tag("boot4")
 class KubernetesBundleStoreTests {
 
     private static final String NAMESPACE = "dapr-system";

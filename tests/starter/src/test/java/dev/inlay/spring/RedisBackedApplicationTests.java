@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import reactor.netty.http.client.HttpClient;
 
 /** An application with a Redis state store waits for Redis at startup, and recovers when Redis restarts. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class RedisBackedApplicationTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringBootVersion;
 
 /** The time of a start grows with the classes that it loads, and unlike the time, their number is the same on a busy machine. */
+@Tag("slow")
 class StartupClassesTests {
 
     private static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");

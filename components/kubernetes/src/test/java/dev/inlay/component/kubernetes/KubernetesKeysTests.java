@@ -23,9 +23,11 @@ import java.util.Map;
 import javax.crypto.SecretKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class KubernetesKeysTests extends CryptoProviderKit {
 
     private static final byte[] FILE_KEY = new byte[32];

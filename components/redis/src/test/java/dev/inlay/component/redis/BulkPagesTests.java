@@ -19,11 +19,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /** A large bulk operation does not fill the queue of the connection, in which commands time out. */
+@Tag("slow")
 class BulkPagesTests {
 
     private static final int PAGE = RedisStateStore.PAGE_COMMANDS;

@@ -15,9 +15,11 @@ import io.lettuce.core.protocol.CommandType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
+@Tag("slow")
 class CloseOnReadFailureTests {
 
     @Test

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /** The Redis broker keeps what every broker promises, on a real redis-server. */
+@Tag("slow")
 class RedisBrokerKitTests extends MessageBrokerKit {
 
     private static @Nullable TestRedis redis;

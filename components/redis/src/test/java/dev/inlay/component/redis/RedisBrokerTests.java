@@ -36,12 +36,14 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /** What the Redis broker promises beyond the kit: Dapr's layout, and no loss when something breaks. */
+@Tag("slow")
 class RedisBrokerTests {
 
     private static final AtomicInteger TOPICS = new AtomicInteger();

@@ -33,10 +33,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
 /** What lies in Redis is what Dapr puts there, and what Dapr put there is understood. */
+@Tag("slow")
 class RedisLayoutTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);

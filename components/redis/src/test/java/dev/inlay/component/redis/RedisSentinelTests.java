@@ -12,12 +12,14 @@ import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import redis.embedded.RedisSentinel;
 import redis.embedded.core.RedisSentinelBuilder;
 
 /** State behind a Sentinel: the store finds the primary, and the next one when it dies. */
+@Tag("slow")
 class RedisSentinelTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The Redis store keeps what every store promises, on a real redis-server. */
+@Tag("slow")
 class RedisStateStoreKitTests extends StateStoreKit {
 
     private static @Nullable TestRedis redis;

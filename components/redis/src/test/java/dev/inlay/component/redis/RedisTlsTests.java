@@ -35,11 +35,13 @@ import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
 /** The connection is encrypted and both ends show who they are, against a real server that demands it. */
+@Tag("slow")
 class RedisTlsTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);

@@ -11,10 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
 /** With {@code singleActiveConsumer}, messages stay in order across instances. */
+@Tag("slow")
 class SingleActiveConsumerTests {
 
     private static final String TOPIC = "orders";

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,8 @@ import reactor.netty.resources.LoopResources;
  * the administrator both.
  */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
+@Tag("boot4")
 class ClusterDashboardTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -13,8 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
+@Tag("boot4")
 class PostgresJobStoreTests extends FailedTriggerRules {
 
     private final List<JdbcJobStore> stores = new ArrayList<>();

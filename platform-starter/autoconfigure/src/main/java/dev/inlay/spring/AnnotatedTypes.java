@@ -9,6 +9,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.env.Environment;
@@ -35,20 +37,39 @@ public final class AnnotatedTypes {
 
     /** @param kind selects among the types with the annotation, for example interfaces */
     public List<Class<?>> find(Class<? extends Annotation> annotation, Predicate<AnnotationMetadata> kind) {
-        if (!AutoConfigurationPackages.has(beanFactory)) {
+        List<String> packages = packages();
+        if (packages.isEmpty()) {
             LOG.debug(
                     "Not looking for types with @{}: there is no class with @EnableAutoConfiguration",
                     annotation.getSimpleName());
             return List.of();
         }
         Scanner scanner = new Scanner(annotation, kind);
-        return AutoConfigurationPackages.get(beanFactory).stream()
+        return packages.stream()
                 .flatMap(name -> scanner.findCandidateComponents(name).stream())
                 .map(BeanDefinition::getBeanClassName)
                 .distinct()
                 .<Class<?>>map(
                         name -> ClassUtils.resolveClassName(String.valueOf(name), resourceLoader.getClassLoader()))
                 .toList();
+    }
+
+    /**
+     * The packages that are known so far. Their bean is created in a factory of its own: once it exists, it misses those that libraries add
+     * later, as Spring Modulith does for its entities.
+     */
+    private List<String> packages() {
+        String name = AutoConfigurationPackages.class.getName();
+        if (beanFactory instanceof BeanDefinitionRegistry registry && registry.containsBeanDefinition(name)) {
+            DefaultListableBeanFactory scratch = new DefaultListableBeanFactory();
+            scratch.registerBeanDefinition(name, registry.getBeanDefinition(name));
+            return packagesOf(scratch);
+        }
+        return packagesOf(beanFactory);
+    }
+
+    private static List<String> packagesOf(BeanFactory beans) {
+        return AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of();
     }
 
     /** Unlike Spring's scanner, it also finds interfaces. */

@@ -1,53 +1,68 @@
 package dev.inlay.spring;
 
+import dev.inlay.spring.internal.r2dbc.BootR2dbc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.Set;
+import java.util.List;
 import java.util.function.BiPredicate;
 import org.springframework.core.io.UrlResource;
 import org.springframework.util.ClassUtils;
 
 /**
  * Leaves out Spring Boot's R2DBC if only the PostgreSQL components have brought a driver. Otherwise an application with JDBC would get a
- * {@code ConnectionFactory} instead of its {@code DataSource}, and one without a database would not start. Boot's health indicator, metrics
- * and scripts for R2DBC depend on that bean.
+ * {@code ConnectionFactory} instead of its {@code DataSource}, and one without a database would not start. The application may depend on the
+ * same driver, so where class path and properties do not tell, it selects a substitute that looks at the beans.
  */
 final class DriverImportFilter extends UnwantedClientFilter {
 
-    /** Spring Boot 4 has it in a module, which its classic starter brings unasked. */
-    private static final Set<String> R2DBC = Set.of(
-            "org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration",
-            "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration");
-
     private static final String DRIVERS = "META-INF/services/io.r2dbc.spi.ConnectionFactoryProvider";
+
+    private static final String ADDRESSED = "dev.inlay.spring.internal.r2dbc.InlayAddressedR2dbcAutoConfiguration";
+    private static final String LAZY = "dev.inlay.spring.internal.r2dbc.InlayLazyR2dbcAutoConfiguration";
 
     DriverImportFilter() {
         this(ClassUtils::isPresent);
     }
 
     DriverImportFilter(BiPredicate<String, ClassLoader> isPresent) {
-        super(R2DBC, isPresent);
+        super(isPresent);
     }
 
     @Override
-    boolean isDriverOfRuntime() {
-        return hasClass("dev.inlay.component.postgres.PostgresBrokerFactory") && !usesR2dbc();
+    Collection<String> unwanted(List<String> candidates) {
+        // Spring Boot asks again for each single class that it imports, also for the one that a substitute imports.
+        if (candidates.size() == 1) {
+            return List.of();
+        }
+        List<String> unwanted = new ArrayList<>(List.of(ADDRESSED, LAZY));
+        // Otherwise the application has excluded Spring Boot's R2DBC, or does not have it.
+        if (candidates.stream().anyMatch(BootR2dbc.NAMES::contains) && isInDoubt()) {
+            String substitute = hasClient() ? ADDRESSED : LAZY;
+            unwanted.remove(substitute);
+            // A test slice has no substitutes, and needs R2DBC if it has the client.
+            if (candidates.contains(substitute) || !hasClient()) {
+                unwanted.addAll(BootR2dbc.NAMES);
+            }
+        }
+        return unwanted;
     }
 
-    /** The application may depend on the same driver, so the class path alone does not tell. */
-    private boolean usesR2dbc() {
-        if (hasClass("org.springframework.data.r2dbc.core.R2dbcEntityTemplate") || hasOtherDriver()) {
-            return true;
-        }
-        boolean hasUrl = hasProperty("spring.r2dbc.url");
-        boolean hasJdbcUrl = hasProperty("spring.datasource.url");
-        // With Spring's client, the address may also come from connection details, which are not known yet.
-        return hasClass("org.springframework.r2dbc.core.DatabaseClient")
-                ? hasUrl || !hasJdbcUrl
-                : hasUrl && !hasJdbcUrl;
+    private boolean isInDoubt() {
+        boolean asksForR2dbc =
+                hasProperty("spring.r2dbc.url") && (hasClient() || !hasProperty("spring.datasource.url"));
+        return hasClass("dev.inlay.component.postgres.PostgresBrokerFactory") && !asksForR2dbc && !hasOtherDriver();
+    }
+
+    /** Spring's client for R2DBC does not count if only JDBC has a URL, because libraries bring that client, too. */
+    private boolean hasClient() {
+        return hasClass("org.springframework.data.r2dbc.core.R2dbcEntityTemplate")
+                || (hasClass("org.springframework.r2dbc.core.DatabaseClient")
+                        && (hasProperty("spring.r2dbc.url") || !hasProperty("spring.datasource.url")));
     }
 
     /** Reads the names only, so that no driver is loaded. */

@@ -1,5 +1,7 @@
 package dev.inlay.spring;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -20,11 +22,18 @@ final class MongoImportFilter extends UnwantedClientFilter {
     }
 
     MongoImportFilter(BiPredicate<String, ClassLoader> isPresent) {
-        super(REACTIVE_CLIENT, isPresent);
+        super(isPresent);
     }
 
     @Override
-    boolean isDriverOfRuntime() {
+    Collection<String> unwanted(List<String> candidates) {
+        return candidates.stream().anyMatch(REACTIVE_CLIENT::contains) && isDriverOfRuntime()
+                ? REACTIVE_CLIENT
+                : List.of();
+    }
+
+    /** Whether the component uses the driver, and the application does not. */
+    private boolean isDriverOfRuntime() {
         return hasClass("dev.inlay.component.mongodb.MongoStateStoreFactory")
                 && !namesServer()
                 && !hasOnlyReactiveSpringData();

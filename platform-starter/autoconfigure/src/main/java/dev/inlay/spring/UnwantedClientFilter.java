@@ -1,6 +1,9 @@
 package dev.inlay.spring;
 
-import java.util.Set;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanClassLoaderAware;
@@ -12,19 +15,17 @@ import org.springframework.core.env.Environment;
 /** Leaves out auto-configurations of Spring Boot that only the driver of a component has switched on. */
 abstract class UnwantedClientFilter implements AutoConfigurationImportFilter, BeanClassLoaderAware, EnvironmentAware {
 
-    private final Set<String> configurations;
     private final BiPredicate<String, ClassLoader> isPresent;
     private ClassLoader classes = UnwantedClientFilter.class.getClassLoader();
     private @Nullable Environment environment;
 
     /** @param isPresent whether the class with the given name is present */
-    UnwantedClientFilter(Set<String> configurations, BiPredicate<String, ClassLoader> isPresent) {
-        this.configurations = configurations;
+    UnwantedClientFilter(BiPredicate<String, ClassLoader> isPresent) {
         this.isPresent = isPresent;
     }
 
-    /** Whether a component uses the driver, and the application does not. */
-    abstract boolean isDriverOfRuntime();
+    /** The auto-configurations to leave out of these. */
+    abstract Collection<String> unwanted(List<String> candidates);
 
     @Override
     public void setBeanClassLoader(ClassLoader classes) {
@@ -38,10 +39,12 @@ abstract class UnwantedClientFilter implements AutoConfigurationImportFilter, Be
 
     @Override
     public boolean[] match(@Nullable String[] candidates, AutoConfigurationMetadata metadata) {
+        Collection<String> unwanted =
+                unwanted(Arrays.stream(candidates).filter(Objects::nonNull).toList());
         boolean[] matches = new boolean[candidates.length];
         for (int i = 0; i < candidates.length; i++) {
             String candidate = candidates[i];
-            matches[i] = candidate == null || !configurations.contains(candidate) || !isDriverOfRuntime();
+            matches[i] = candidate == null || !unwanted.contains(candidate);
         }
         return matches;
     }

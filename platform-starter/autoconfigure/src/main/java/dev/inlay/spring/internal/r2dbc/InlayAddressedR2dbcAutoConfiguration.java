@@ -1,0 +1,14 @@
+package dev.inlay.spring.internal.r2dbc;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
+
+/**
+ * Takes the place of Spring Boot's R2DBC in an application that has Spring's client for R2DBC, but perhaps no database for it. Its address
+ * may be a bean, which {@code DriverImportFilter} cannot see yet.
+ */
+@AutoConfiguration(beforeName = {BootR2dbc.BOOT_3, BootR2dbc.BOOT_4})
+@Conditional(BootR2dbc.OnAddress.class)
+@Import(BootR2dbc.class)
+public class InlayAddressedR2dbcAutoConfiguration {}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.spring.r2dbc;
+
+import org.jspecify.annotations.NullMarked;

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,8 @@ class ApplicationR2dbcTests {
         "spring-data,  details jdbc-url,    ConnectionFactory DatabaseClient R2dbcTransactionManager",
         "spring-data,  own-factory,         ConnectionFactory DatabaseClient R2dbcTransactionManager",
         "spring-data,  details excluded,    DataSource",
+        "spring-data,  details annotated,   DataSource",
+        "neither,      details same-name,   DataSource",
         "neither,      details excluded,    DataSource"
     })
     void anApplicationGetsTheBeansThatItHasAskedFor(String library, String settings, String expected) {
@@ -60,6 +63,8 @@ class ApplicationR2dbcTests {
                 case "details" -> withDetails(application, bootType("R2dbcConnectionDetails"), ADDRESS);
                 case "own-factory" ->
                     application.withBean(ConnectionFactory.class, () -> ConnectionFactories.get(ADDRESS));
+                case "same-name" -> application.withBean("connectionFactory", String.class, () -> "for RabbitMQ");
+                case "annotated" -> application.withUserConfiguration(WithoutR2dbc.class);
                 case "excluded" ->
                     application.withPropertyValues("spring.autoconfigure.exclude="
                             + bootType("R2dbcAutoConfiguration").getName());
@@ -130,6 +135,18 @@ class ApplicationR2dbcTests {
     @Configuration(proxyBeanMethods = false)
     @Import(DatabaseAutoConfigurations.class)
     static class Application {}
+
+    @Import(ExcludingSelector.class)
+    static class WithoutR2dbc {}
+
+    /** As a second {@code @EnableAutoConfiguration}, with an exclusion. */
+    static class ExcludingSelector extends DatabaseAutoConfigurations {
+
+        @Override
+        protected Set<String> getExclusions(AnnotationMetadata metadata, AnnotationAttributes attributes) {
+            return Set.of(bootType("R2dbcAutoConfiguration").getName());
+        }
+    }
 
     /** As {@code @EnableAutoConfiguration}, with its filters and its order, but only for connections and transactions. */
     static class DatabaseAutoConfigurations extends AutoConfigurationImportSelector {

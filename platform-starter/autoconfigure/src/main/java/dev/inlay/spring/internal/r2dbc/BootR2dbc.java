@@ -5,6 +5,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.context.annotation.ImportSelector;
@@ -46,6 +48,17 @@ public final class BootR2dbc implements ImportSelector {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return !isExcluded(context.getBeanFactory()) && hasAddress(context);
+        }
+
+        /** The filter does not see what another annotation than its own excludes. */
+        private static boolean isExcluded(@Nullable ConfigurableListableBeanFactory beans) {
+            return beans != null
+                    && ConditionEvaluationReport.get(beans).getExclusions().stream()
+                            .anyMatch(NAMES::contains);
+        }
+
+        private static boolean hasAddress(ConditionContext context) {
             return context.getEnvironment().containsProperty("spring.r2dbc.url")
                     || Stream.of(
                                     "org.springframework.boot.autoconfigure.r2dbc.R2dbcConnectionDetails",

@@ -2,9 +2,11 @@ package dev.inlay.spring.internal.r2dbc;
 
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
@@ -20,8 +22,18 @@ import org.springframework.core.type.MethodMetadata;
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @Conditional(BootR2dbc.OnAddress.class)
+// Spring Boot's bean has this name, which applications also give to those for RabbitMQ, JMS or Redis.
+@ConditionalOnMissingBean(name = "connectionFactory")
 @Import({BootR2dbc.class, InlayLazyR2dbcAutoConfiguration.LazyBeans.class})
 public class InlayLazyR2dbcAutoConfiguration {
+
+    private static final String OFFERED = InlayLazyR2dbcAutoConfiguration.class.getName();
+
+    /** Whether the bean is only offered. Inlay does not create such a bean, because there may be no driver for its address. */
+    public static boolean isOffered(ConfigurableListableBeanFactory beans, String name) {
+        return beans.containsBeanDefinition(name)
+                && beans.getBeanDefinition(name).hasAttribute(OFFERED);
+    }
 
     static final class LazyBeans implements ImportBeanDefinitionRegistrar {
 
@@ -31,6 +43,7 @@ public class InlayLazyR2dbcAutoConfiguration {
                 BeanDefinition definition = registry.getBeanDefinition(name);
                 if (isOfBootR2dbc(definition)) {
                     definition.setLazyInit(true);
+                    definition.setAttribute(OFFERED, true);
                 }
             }
         }

@@ -19,6 +19,7 @@ import reactor.core.publisher.Mono;
 final class RedisConfigurationStore implements ConfigurationStore {
 
     private static final int PAGE = 200;
+    private static final String SEPARATOR = "||";
 
     private final ComponentLink link;
     private final KeyspaceEvents events;
@@ -50,12 +51,15 @@ final class RedisConfigurationStore implements ConfigurationStore {
                 .map(Items::asMap));
     }
 
-    /** As in Dapr, an empty value is no item, and what follows a second separator is dropped. */
+    /** As in Dapr, an empty value is no item, but the version follows the last separator: Dapr cuts a value that contains one. */
     private static void add(KeyValue<String, byte[]> stored, Items items) {
         if (stored.hasValue()) {
-            String[] parts = new String(stored.getValue(), StandardCharsets.UTF_8).split("\\|\\|", 3);
-            if (!parts[0].isEmpty()) {
-                items.put(stored.getKey(), new ConfigurationItem(parts[0], parts.length > 1 ? parts[1] : "", Map.of()));
+            String text = new String(stored.getValue(), StandardCharsets.UTF_8);
+            int separator = text.lastIndexOf(SEPARATOR);
+            String value = separator < 0 ? text : text.substring(0, separator);
+            String version = separator < 0 ? "" : text.substring(separator + SEPARATOR.length());
+            if (!value.isEmpty()) {
+                items.put(stored.getKey(), new ConfigurationItem(value, version, Map.of()));
             }
         }
     }

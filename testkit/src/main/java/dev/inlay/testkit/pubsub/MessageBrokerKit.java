@@ -533,28 +533,24 @@ public abstract class MessageBrokerKit implements ComponentRules {
     }
 
     @Test
-    void a_message_that_is_no_event_holds_up_neither_its_key_nor_another_topic() throws Exception {
+    void a_message_that_is_no_event_holds_up_neither_its_key_nor_another_topic() {
         List<String> topics = List.of(topic, topic + "-other");
-        // Some servers allow one connection for a consumer.
-        await(broker().close());
-        broker = null;
-        MessageBroker own = createBroker();
-        try (SubscribingApplication application = new SubscribingApplication(own, topics)) {
+        try (SubscribingApplication application = new SubscribingApplication(broker(), topics)) {
             application.start();
             for (String each : topics) {
                 // A broker may not keep what is published before the subscription has begun.
                 String probe = "probe of " + each + ".";
                 eventually(() -> {
-                    await(own.publish(ofDevice(each, "{\"data\":\"" + probe + "\"}")));
+                    await(broker().publish(ofDevice(each, "{\"data\":\"" + probe + "\"}")));
                     assertThat(application.count(probe)).isPositive();
                 });
             }
 
             for (String invalid : List.of("", "21.5", "ON", "[1]", "{\"data\":")) {
-                await(own.publish(ofDevice(topic, invalid)));
+                await(broker().publish(ofDevice(topic, invalid)));
             }
             for (String each : topics) {
-                await(own.publish(ofDevice(each, "{\"data\":\"later in " + each + ".\"}")));
+                await(broker().publish(ofDevice(each, "{\"data\":\"later in " + each + ".\"}")));
             }
 
             eventually(() -> assertThat(topics).allMatch(each -> application.count("later in " + each + ".") > 0));

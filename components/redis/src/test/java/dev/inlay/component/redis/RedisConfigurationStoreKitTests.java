@@ -144,6 +144,19 @@ class RedisConfigurationStoreKitTests extends ConfigurationStoreKit {
     }
 
     @Test
+    void aValueThatIsNotUtf8IsRefusedByNameAndLeftOutOfAllItems() {
+        primary.commands().mset(Map.of("latin1", "caf", "utf8", "caf\u00e9 \ufffd"));
+        // Appends the byte 0x80.
+        primary.commands().setbit("latin1", 24, 1);
+
+        assertThat(failureOf(component().get(Set.of("latin1"), Map.of())))
+                .hasMessageContaining("'latin1' is not text in UTF-8");
+        assertThat(result(component().get(Set.of(), Map.of())))
+                .doesNotContainKey("latin1")
+                .containsEntry("utf8", ConfigurationItem.of("caf\u00e9 \ufffd"));
+    }
+
+    @Test
     void aValueMayContainTheSeparator() {
         primary.commands().mset(Map.of("rule", "large || member||3", "unversioned", "a || b||"));
 

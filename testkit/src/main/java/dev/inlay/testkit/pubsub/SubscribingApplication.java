@@ -15,7 +15,9 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.pubsub.SubscribeRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -30,13 +32,13 @@ final class SubscribingApplication implements AutoCloseable {
     private final InlayRuntime runtime;
     private final String subscriptions;
 
-    /** @param broker is initialized and closed here */
+    /** @param broker is initialized already, and stays open */
     SubscribingApplication(MessageBroker broker, List<String> topics) {
         subscriptions = topics.stream()
                 .map(topic -> "{\"pubsubname\":\"" + PUBSUB + "\",\"topic\":\"" + topic + "\",\"route\":\"/events\"}")
                 .collect(Collectors.joining(",", "[", "]"));
         runtime = InlayRuntimes.builder(RuntimeOptions.of("app").withHostAddress("127.0.0.1"))
-                .factories(List.of(new RejectingApplication.Factory(broker)))
+                .factories(List.of(new RejectingApplication.Factory(new Borrowed(broker))))
                 .component(ComponentManifest.of(
                         PUBSUB, RejectingApplication.TYPE, "v1", Map.of(), ResourceSource.of("the kit")))
                 .build();
@@ -67,6 +69,25 @@ final class SubscribingApplication implements AutoCloseable {
     private static InvokeResponse response(int status, String json) {
         return new InvokeResponse(
                 status, MessageHeaders.of("content-type", "application/json"), MessageBody.of(json.getBytes(UTF_8)));
+    }
+
+    /** Keeps the runtime from initializing and closing the broker. */
+    private record Borrowed(MessageBroker broker) implements MessageBroker {
+
+        @Override
+        public Mono<Void> publish(BrokerMessage message) {
+            return broker.publish(message);
+        }
+
+        @Override
+        public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
+            return broker.subscribe(request, handler);
+        }
+
+        @Override
+        public boolean redelivers() {
+            return broker.redelivers();
+        }
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.inlay.identity;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.file.TextFiles;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest.TokenValidator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,7 +79,7 @@ public final class SentryTokens {
 
     private static String content(Path file, String origin) {
         try {
-            return TextFiles.read(file).strip();
+            return Files.readString(file).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "the token for sentry, which " + origin + ", cannot be read from " + file

@@ -105,7 +105,8 @@ class HttpEndpointTests {
 
         assertThat(text(exchange(request("http://127.0.0.1:" + port + "/pre", "GET", "x", ""))))
                 .startsWith("GET /pre/x\n");
-        assertThat(text(exchange(request("http://127.0.0.1:" + port, "post", "", ""))))
+        assertThat(text(exchange(request("http://127.0.0.1:" + port, "frob", "", ""))))
+                .as("a verb that is not known is POST")
                 .startsWith("POST /\n");
     }
 

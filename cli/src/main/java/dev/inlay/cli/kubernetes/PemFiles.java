@@ -1,6 +1,5 @@
 package dev.inlay.cli.kubernetes;
 
-import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.terminal.FileErrors;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -39,7 +38,7 @@ final class PemFiles {
     /** Reads a file. */
     static String read(Path file) {
         try {
-            return TextFiles.read(file);
+            return Files.readString(file);
         } catch (IOException e) {
             throw new CommandFailedException(
                     file + " cannot be read (expected: a file in PEM form): " + FileErrors.describe(e));

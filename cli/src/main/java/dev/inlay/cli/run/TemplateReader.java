@@ -1,6 +1,5 @@
 package dev.inlay.cli.run;
 
-import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.internal.YamlAliases;
 import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.NearestName;
@@ -67,7 +66,7 @@ final class TemplateReader {
         try {
             Path directory = file.toAbsolutePath().resolveSibling("").normalize();
             return new TemplateReader(file, String.valueOf(file.getFileName()), directory, warnings)
-                    .read(TextFiles.read(file));
+                    .read(Files.readString(file));
         } catch (IOException e) {
             throw cannotRead(file, "cannot be read (" + FileErrors.describe(e) + ")");
         }

@@ -5,7 +5,6 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.identity.Pem;
-import dev.inlay.internal.file.TextFiles;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -63,7 +62,7 @@ interface JwksSource {
             }
             Path file = Path.of(source);
             if (Files.isRegularFile(file)) {
-                return keyId -> JWKSet.parse(TextFiles.read(file));
+                return keyId -> JWKSet.parse(Files.readString(file));
             }
             JWKSet fixed = JWKSet.parse(new String(Base64.getDecoder().decode(source), StandardCharsets.UTF_8));
             return keyId -> fixed;
@@ -85,7 +84,7 @@ interface JwksSource {
         String pem = authority.contains("-----BEGIN")
                 ? authority
                 : Files.exists(Path.of(authority))
-                        ? TextFiles.read(Path.of(authority))
+                        ? Files.readString(Path.of(authority))
                         : new String(Base64.getDecoder().decode(authority), StandardCharsets.UTF_8);
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

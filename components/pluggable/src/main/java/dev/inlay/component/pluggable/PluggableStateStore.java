@@ -130,9 +130,7 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
      */
     @Override
     public Mono<Void> bulk(List<StoreOperation> operations) {
-        if (operations.isEmpty()
-                || operations.stream().anyMatch(PluggableStateStore::hasCondition)
-                || repeatsKey(operations)) {
+        if (operations.isEmpty() || operations.stream().anyMatch(PluggableStateStore::hasCondition)) {
             return StateStore.super.bulk(operations);
         } else if (operations.size() == 1) {
             return apply(operations.get(0));
@@ -148,11 +146,6 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
                     .onErrorResume(StateFailures::isOfAbsentKeys, failure -> Mono.empty());
         }
         return StateStore.super.bulk(operations);
-    }
-
-    /** A component may execute the items of a bulk request in any order. */
-    private static boolean repeatsKey(List<StoreOperation> operations) {
-        return operations.stream().map(StoreOperation::key).distinct().count() < operations.size();
     }
 
     private static boolean hasCondition(StoreOperation operation) {

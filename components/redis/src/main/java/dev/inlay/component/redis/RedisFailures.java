@@ -45,8 +45,6 @@ final class RedisFailures {
     /** The first words of Lettuce's message for a command that it did not send. */
     private static final String NOT_CONNECTED = "Currently not connected";
 
-    private static final String WRONG_LOGIN = "wrong user name or password";
-
     private final String component;
     private final String address;
 
@@ -98,12 +96,11 @@ final class RedisFailures {
     }
 
     /** The connection could not be established. */
-    StateStoreException notConnected(Throwable error) {
-        String cause = cause(error);
-        String message = "redis store: error connecting to redis at " + address + ": " + cause;
-        return cause.equals(WRONG_LOGIN)
-                ? new LoginRefusedException(message, error)
-                : new StateStoreUnavailableException(CommonError.INTERNAL, message, error);
+    StateStoreUnavailableException notConnected(Throwable error) {
+        return new StateStoreUnavailableException(
+                CommonError.INTERNAL,
+                "redis store: error connecting to redis at " + address + ": " + cause(error),
+                error);
     }
 
     /** The component has no connection, because it is not initialised or is closed. */
@@ -189,7 +186,7 @@ final class RedisFailures {
             } else if (each instanceof RedisCommandTimeoutException) {
                 return "no reply within the read timeout";
             } else if (text.startsWith("WRONGPASS") || text.contains("invalid password")) {
-                return WRONG_LOGIN;
+                return "wrong user name or password";
             } else if (isFromReplica(each)) {
                 return "the server is a replica: " + reply(each);
             } else if (text.startsWith("NOAUTH")) {

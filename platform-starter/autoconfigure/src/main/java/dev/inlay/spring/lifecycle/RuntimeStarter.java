@@ -2,8 +2,6 @@ package dev.inlay.spring.lifecycle;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.component.ComponentInitException;
-import dev.inlay.component.ComponentStatus;
 import dev.inlay.time.TimeSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +20,6 @@ public final class RuntimeStarter implements BeanPostProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(RuntimeStarter.class);
 
     private final Map<InlayRuntime, Mono<Void>> starts = new ConcurrentHashMap<>();
-    private final Map<InlayRuntime, Mono<Void>> secondStarts = new ConcurrentHashMap<>();
     private final TimeSource time = TimeSource.system();
 
     @Override
@@ -33,22 +30,9 @@ public final class RuntimeStarter implements BeanPostProcessor {
         return bean;
     }
 
-    /**
-     * Starts the runtime once. Each call returns the result of that start, unless the component that failed it has become ready
-     * while other beans were created: then the start is repeated.
-     */
+    /** Starts the runtime once. Each call returns the result of that start. */
     Mono<Void> start(InlayRuntime runtime) {
-        return starts.computeIfAbsent(runtime, this::startAndCache)
-                .onErrorResume(
-                        error -> hasRecovered(runtime, error),
-                        error -> secondStarts.computeIfAbsent(runtime, this::startAndCache));
-    }
-
-    private static boolean hasRecovered(InlayRuntime runtime, Throwable error) {
-        return error instanceof ComponentInitException failure
-                && runtime.components().stream()
-                        .anyMatch(status -> status.state() == ComponentStatus.State.READY
-                                && status.displayName().equals(failure.displayName()));
+        return starts.computeIfAbsent(runtime, this::startAndCache);
     }
 
     private Mono<Void> startAndCache(InlayRuntime runtime) {

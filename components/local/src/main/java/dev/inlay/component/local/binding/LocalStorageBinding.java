@@ -5,7 +5,6 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
-import dev.inlay.binding.internal.ExactData;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
@@ -101,11 +100,7 @@ final class LocalStorageBinding implements OutputBinding {
         int size = request.data().length;
         return switch (request.operation()) {
             case "create" ->
-                ExactData.ask(isExact -> blocking(
-                        size,
-                        () -> create(
-                                name.isEmpty() ? UUID.randomUUID().toString() : name,
-                                isExact ? request.data() : decoded(request.data()))));
+                blocking(size, () -> create(name.isEmpty() ? UUID.randomUUID().toString() : name, request.data()));
             case "get" -> blocking(size, () -> new BindingResponse(ConfinedFolder.read(file(name)), Map.of()));
             case "list" -> blocking(size, () -> list(resolve(name)));
             case "delete" -> blocking(size, () -> delete(name)).then(Mono.empty());
@@ -113,14 +108,10 @@ final class LocalStorageBinding implements OutputBinding {
         };
     }
 
-    private static byte[] decoded(byte[] data) {
-        byte[] text = QuotedText.unquote(data);
-        return Objects.requireNonNullElse(PaddedBase64.decode(text), text);
-    }
-
-    private BindingResponse create(String name, byte[] content) throws IOException {
+    private BindingResponse create(String name, byte[] data) throws IOException {
         Path file = file(name);
-        folder().write(file, content);
+        byte[] text = QuotedText.unquote(data);
+        folder().write(file, Objects.requireNonNullElse(PaddedBase64.decode(text), text));
         return json(Map.of("fileName", folder().root().relativize(file).toString()));
     }
 

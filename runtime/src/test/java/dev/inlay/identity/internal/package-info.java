@@ -1,4 +1,0 @@
-@NullMarked
-package dev.inlay.identity.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -69,15 +69,17 @@
       </modules>
     </profile>
     <profile>
-      <!-- Apart, because the Kotlin compiler is large and slow. -->
+      <!-- Apart, because the Kotlin compiler is large and slow, and the hosts have many libraries. -->
       <id>slow</id>
       <modules>
+        <module>host-applications</module>
         <module>kotlin</module>
       </modules>
     </profile>
     <profile>
       <id>boot4</id>
       <modules>
+        <module>host-applications</module>
         <module>kotlin</module>
         <module>outbox</module>
       </modules>

@@ -53,6 +53,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -80,6 +81,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final TimeSource time;
     private final InternalPort port;
     private final JobScheduler scheduler;
+    private final AtomicBoolean isSchedulerStarted = new AtomicBoolean();
     private final Runnable renewPolicies;
     private final BlockInstances blocks;
     private final AccessControl access;
@@ -252,7 +254,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     public Mono<Void> start() {
         return Mono.fromRunnable(port::reserve)
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
-                .then(Mono.when(Mono.fromRunnable(scheduler::start), registry.start(), transport.prepare()))
+                .then(Mono.when(Mono.fromRunnable(this::startScheduler), registry.start(), transport.prepare()))
                 .then(inCluster(Cluster::join))
                 .doOnError(failure -> port.release())
                 .doOnSuccess(done -> {
@@ -263,6 +265,13 @@ final class DefaultInlayRuntime implements InlayRuntime {
                     readiness.setOutboundReady(true);
                     readinessChanged();
                 });
+    }
+
+    /** A start that a component has failed can be repeated. */
+    private void startScheduler() {
+        if (isSchedulerStarted.compareAndSet(false, true)) {
+            scheduler.start();
+        }
     }
 
     private Mono<Void> inCluster(Function<Cluster, Mono<Void>> step) {

@@ -48,7 +48,7 @@ public final class DeferredHttpClient {
             ConnectionProvider connections = ConnectionProvider.builder(name)
                     .maxConnections(maxConnections)
                     .pendingAcquireMaxCount(-1)
-                    .maxIdleTime(PoolLimits.MAX_IDLE)
+                    .maxIdleTime(PoolLimits.MAX_IDLE_COSTLY)
                     .lifo()
                     .build();
             HttpClient client =

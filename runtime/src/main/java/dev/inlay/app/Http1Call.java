@@ -13,11 +13,16 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import java.net.URI;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.MonoSink;
 
 /** A request to the application on its way to a connection, and the caller that waits for the response. Thread-safe. */
 final class Http1Call {
+
+    /** Without PUT and DELETE: the methods of actors are called with PUT, and they are not idempotent. */
+    private static final Set<HttpMethod> SAFE_VERBS =
+            Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS, HttpMethod.TRACE);
 
     private final HttpRequest head;
     private final MessageBody body;
@@ -27,6 +32,7 @@ final class Http1Call {
     private volatile @Nullable Thread responding;
     private volatile boolean hasResponded;
     private volatile boolean isCancelled;
+    private volatile boolean isRepeated;
     private volatile @Nullable Http1Client client;
 
     /** @throws IllegalArgumentException if the request cannot be written as HTTP */
@@ -88,10 +94,22 @@ final class Http1Call {
         hasResponded = true;
     }
 
+    /** Sends the request a second time, if that can do no harm. Returns whether it does. */
+    boolean repeat() {
+        if (isCancelled || isRepeated || !body.isReplayable() || !SAFE_VERBS.contains(head.method())) {
+            return false;
+        }
+        isRepeated = true;
+        client = null;
+        pool.assignNew(this);
+        return true;
+    }
+
     /** @param wasSent whether the application may have received the request */
     void fail(Throwable error, boolean wasSent) {
         if (!isCancelled) {
-            Objects.requireNonNull(caller).error(new NoResponseException(ErrorMessages.of(error), wasSent, error));
+            Objects.requireNonNull(caller)
+                    .error(new NoResponseException(ErrorMessages.of(error), wasSent || isRepeated, error));
         }
     }
 

@@ -54,6 +54,9 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
 
     private long idleSince;
 
+    /** Whether a call has been completed, and no byte has arrived since. The server may close such a connection at any time. */
+    private boolean isKeptAlive;
+
     private Http1Client(Channel channel, Http1Pool pool) {
         this.channel = channel;
         this.pool = pool;
@@ -266,6 +269,7 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
                     && response.status().code() != HttpResponseStatus.SWITCHING_PROTOCOLS.code()
                     && channel.isActive();
             if (isReusable) {
+                isKeptAlive = true;
                 channel.config().setAutoRead(true);
                 pool.release(Http1Client.this);
             } else {
@@ -296,7 +300,7 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
             stopWriting();
             if (hasResponded) {
                 body.fail(new NoResponseException(ErrorMessages.of(error), true, error));
-            } else {
+            } else if (!(isKeptAlive && error instanceof IOException && call.repeat())) {
                 call.fail(error, true);
             }
         }
@@ -321,6 +325,7 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
                 bytes.skipBytes(bytes.readableBytes());
                 channel.close();
             } else {
+                isKeptAlive = false;
                 super.decode(ctx, bytes, messages);
             }
         }

@@ -85,6 +85,20 @@ final class Http1Pool {
         }
     }
 
+    /** Opens a connection for a call if the limit allows it: a server that has closed one idle connection may be closing the others. */
+    void assignNew(Http1Call call) {
+        boolean hasRoom;
+        synchronized (this) {
+            hasRoom = open < maxConnections;
+            open += hasRoom ? 1 : 0;
+        }
+        if (hasRoom) {
+            open(call);
+        } else {
+            assign(call);
+        }
+    }
+
     private @Nullable Http1Client takeIdle(@Nullable Deque<Http1Client> clients) {
         if (clients == null) {
             return null;

@@ -18,21 +18,16 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.EOFException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientResponse;
-import reactor.netty.http.client.PrematureCloseException;
 import reactor.netty.resources.LoopResources;
 
 /**
@@ -43,8 +38,6 @@ import reactor.netty.resources.LoopResources;
  */
 @InternalApi
 public final class HttpAppChannel implements AppChannel {
-
-    private static final Logger LOG = LoggerFactory.getLogger(HttpAppChannel.class);
 
     /** Responses up to this size, in bytes, are buffered. */
     private static final int MAX_BUFFERED = 64 << 10;
@@ -103,10 +96,7 @@ public final class HttpAppChannel implements AppChannel {
         });
     }
 
-    /**
-     * Buffers a small response. If the application ends it before the announced length, the received part counts as the
-     * response, as in Dapr: middleware that changes a body often does not correct the length.
-     */
+    /** Buffers a small response, so that the call fails with the reason if the application ends the response early. */
     private static Mono<InvokeResponse> bufferSmall(InvokeRequest request, InvokeResponse response) {
         long announced = response.body().length();
         if (response.body().isReplayable()
@@ -115,28 +105,9 @@ public final class HttpAppChannel implements AppChannel {
                 || request.verb().equals("HEAD")) {
             return Mono.just(response);
         }
-        AtomicInteger received = new AtomicInteger();
-        Flux<ByteBuffer> body = response.body().stream()
-                .doOnNext(piece -> received.addAndGet(piece.remaining()))
-                .onErrorResume(HttpAppChannel::isEarlyEnd, early -> {
-                    if (received.get() == 0) {
-                        return Flux.error(early);
-                    }
-                    LOG.warn(
-                            "the application announced {} bytes for {} /{} and sent {}",
-                            announced,
-                            request.verb(),
-                            request.method(),
-                            received);
-                    return Flux.empty();
-                });
-        return MessageBody.stream(body)
+        return response.body()
                 .toBytes(MAX_BUFFERED)
                 .map(bytes -> new InvokeResponse(response.status(), response.headers(), MessageBody.of(bytes)));
-    }
-
-    private static boolean isEarlyEnd(Throwable error) {
-        return error.getCause() instanceof EOFException || error.getCause() instanceof PrematureCloseException;
     }
 
     /**

@@ -7,8 +7,14 @@ final class PoolLimits {
 
     static final int MAX_CONNECTIONS = 1024;
 
-    /** Shorter than the keep-alive timeout of common servers, so that a connection is not used while its server closes it. */
-    static final Duration MAX_IDLE = Duration.ofSeconds(15);
+    /**
+     * For HTTP/1.1 connections to the application. Shorter than the keep-alive timeout of common servers, so that a connection is not used
+     * while its server closes it: gunicorn has 2 s, Node and uvicorn have 5 s.
+     */
+    static final Duration MAX_IDLE = Duration.ofMillis(1500);
+
+    /** For HTTP/2 and for other hosts, where a new connection costs more. Still shorter than the timeout of Node and uvicorn. */
+    static final Duration MAX_IDLE_COSTLY = Duration.ofSeconds(4);
 
     private PoolLimits() {}
 }

@@ -39,6 +39,14 @@ final class InitProgressLogger {
         report();
     }
 
+    /** Whether no attempt has ended yet, or the last one has ended with a timeout of the client. */
+    boolean isUnanswered() {
+        Throwable failure = lastFailure;
+        // The timeouts of the client libraries have no common type.
+        return failure == null
+                || ErrorMessages.rootCause(failure).getClass().getName().endsWith("TimeoutException");
+    }
+
     /** Logs a line if the last one is old enough. */
     void report() {
         Long last = lastLineNanos;
@@ -46,12 +54,20 @@ final class InitProgressLogger {
             return;
         }
         lastLineNanos = time.nanoTime();
+        Duration left = component.initTimeout().minus(time.since(startedNanos));
+        if (left.isNegative()) {
+            LOG.warn(
+                    "{} is not ready yet: {}; waiting longer while the JVM loads classes",
+                    component.displayName(),
+                    reason());
+            return;
+        }
         LOG.warn(
                 "{} is not ready yet: {}; waiting up to {}, {} left",
                 component.displayName(),
                 reason(),
                 format(component.initTimeout()),
-                format(component.initTimeout().minus(time.since(startedNanos))));
+                format(left));
     }
 
     private String reason() {

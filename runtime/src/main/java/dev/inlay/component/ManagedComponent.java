@@ -154,9 +154,12 @@ final class ManagedComponent implements ComponentHandle<Component> {
         work.add(awaitSecretStore().then(init()).subscribe(this::onReady, this::onInitFailed));
     }
 
-    /** Completes when the runtime's start no longer has to wait for this component; fails if the start must fail. */
+    /** Completes when the runtime's start no longer has to wait for this component; fails if the start must fail. A component
+     * that has become ready after its timeout does not fail a start that asks later.
+     */
     Mono<Void> startCompleted() {
-        Mono<Void> outcome = startOutcome.asMono().then();
+        Mono<Void> outcome = Mono.defer(() ->
+                ifReady() != null ? Mono.<Void>empty() : startOutcome.asMono().then());
         return definition.manifest().ignoreErrors() ? outcome.onErrorComplete() : outcome;
     }
 
@@ -217,7 +220,9 @@ final class ManagedComponent implements ComponentHandle<Component> {
                             .filter(ManagedComponent::isRetryable)
                             .scheduler(time.scheduler()))
                     .onErrorMap(this::initFailure)
-                    .timeout(limit, Mono.defer(() -> Mono.error(progress.timeoutFailure())), time.scheduler());
+                    .timeout(
+                            InitDeadline.of(time).after(limit, progress::isUnanswered),
+                            Mono.defer(() -> Mono.error(progress.timeoutFailure())));
             return Mono.using(
                     () -> Flux.interval(InitProgressLogger.LINE_PERIOD, time.scheduler())
                             .subscribe(tick -> progress.report()),

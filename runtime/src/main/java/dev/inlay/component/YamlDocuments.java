@@ -1,16 +1,14 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.yaml.YamlLimits;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.constructor.BaseConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** Parses each YAML document of a file separately, so that the faults of later documents are found, too. */
 final class YamlDocuments {
@@ -24,9 +22,9 @@ final class YamlDocuments {
     static List<Document> parse(String location, byte[] content, List<Fault> faults) {
         String text;
         try {
-            text = decode(content);
+            text = TextFiles.decode(content);
         } catch (IOException e) {
-            faults.add(new Fault(ResourceSource.of(location), "", "is not text in UTF-8 (expected: YAML in UTF-8)"));
+            faults.add(new Fault(ResourceSource.of(location), "", e.getMessage() + " (expected: YAML in UTF-8)"));
             return List.of();
         }
         List<Document> documents = new ArrayList<>();
@@ -36,14 +34,6 @@ final class YamlDocuments {
             number += parse(chunk, limits, location, number, documents, faults);
         }
         return documents;
-    }
-
-    private static String decode(byte[] content) throws IOException {
-        StringWriter text = new StringWriter(content.length);
-        try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
-            reader.transferTo(text);
-        }
-        return text.toString();
     }
 
     /** Parses one chunk and returns its number of documents: one, unless it contains the end marker "...". */

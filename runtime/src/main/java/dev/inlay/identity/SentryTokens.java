@@ -1,6 +1,7 @@
 package dev.inlay.identity;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest.TokenValidator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,7 @@ public final class SentryTokens {
 
     private static String content(Path file, String origin) {
         try {
-            return Files.readString(file).strip();
+            return TextFiles.read(file).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "the token for sentry, which " + origin + ", cannot be read from " + file

@@ -1,9 +1,9 @@
 package dev.inlay.identity;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -87,7 +87,7 @@ public final class TrustAnchorsFile implements TrustAnchors, Disposable {
     }
 
     private static Mono<String> read(Path file) {
-        return Mono.fromCallable(() -> Files.readString(file)).subscribeOn(Schedulers.boundedElastic());
+        return Mono.fromCallable(() -> TextFiles.read(file)).subscribeOn(Schedulers.boundedElastic());
     }
 
     private void update(String text) {

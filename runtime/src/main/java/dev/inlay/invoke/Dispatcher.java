@@ -65,10 +65,7 @@ final class Dispatcher {
             AppIdentity callee =
                     endpoint != null ? new AppIdentity(request.appId(), "") : TargetApp.parse(request.appId(), self);
             MethodPath path = pathOf(request);
-            InvokeRequest normalized = request.withMethod(path).withVerb(Verbs.canonical(request.verb()));
-            if (normalized.verb().equals("CONNECT")) {
-                throw invalidRequest(request, "invalid HTTP verb");
-            }
+            InvokeRequest normalized = request.withMethod(path).withVerb(verbOf(request));
             Policy policy = policies.forApp(callee.appId(), path.decoded());
             return telemetry.observeClientCall(
                     normalized, traced -> bufferSmallBody(traced, policy).flatMap(ready -> {
@@ -81,6 +78,20 @@ final class Dispatcher {
                                 : invokeRemote(callee, ready, policy);
                     }));
         });
+    }
+
+    /** The protocol between runtimes has a fixed list of verbs. The list holds for every target, so that a call works wherever its callee runs. */
+    private static String verbOf(InvokeRequest request) {
+        String verb = Verbs.canonical(request.verb());
+        if (verb.equals("CONNECT")) {
+            throw invalidRequest(request, "invalid HTTP verb");
+        } else if (!request.verb().isEmpty() && !verb.equalsIgnoreCase(request.verb())) {
+            throw invalidRequest(
+                    request,
+                    "service invocation cannot pass the HTTP verb " + request.verb()
+                            + " (expected: GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS or TRACE)");
+        }
+        return verb;
     }
 
     private static MethodPath pathOf(InvokeRequest request) {

@@ -100,7 +100,8 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         InvokeRequest request = application.accept(callerIdentity, envelope, bodyOf(frame, envelope));
         invocation.update(application
                 .invoke(request)
-                .flatMap(IncomingCall::bufferSmall)
+                // The response to HEAD has a length without the bytes, which buffering would set to 0.
+                .flatMap(response -> request.verb().equals("HEAD") ? Mono.just(response) : bufferSmall(response))
                 .subscribe(this::respond, error -> close(LocalApplication.failure(error))));
     }
 

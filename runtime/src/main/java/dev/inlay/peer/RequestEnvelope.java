@@ -10,10 +10,14 @@ import dev.inlay.protocol.internals.v1.APIVersion;
 import dev.inlay.protocol.internals.v1.InternalInvokeRequest;
 import dev.inlay.protocol.internals.v1.ListStringValue;
 import io.dapr.v1.CommonProtos.InvokeRequest.Builder;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts requests to and from the messages of the internal protocol. */
 final class RequestEnvelope {
+
+    /** For these verbs the callee finds out by itself that there is no body. */
+    private static final Set<String> USUALLY_EMPTY = Set.of("GET", "HEAD", "DELETE");
 
     private RequestEnvelope() {}
 
@@ -32,7 +36,8 @@ final class RequestEnvelope {
                 InternalInvokeRequest.newBuilder().setVer(APIVersion.V1);
         PeerHeaders.toWire(request.headers(), envelope::putMetadata);
         long length = request.body().length();
-        if (length > 0) {
+        // Without a length the callee takes a streamed call for one with a body, and sends that in chunks.
+        if (length > 0 || (length == 0 && body == null && !USUALLY_EMPTY.contains(request.verb()))) {
             envelope.putMetadata(
                     PeerHeaders.SENT_CONTENT_LENGTH,
                     ListStringValue.newBuilder()

@@ -13,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.MonoSink;
 
 /**
@@ -148,6 +149,10 @@ final class StreamingCall extends ClientCall.Listener<InternalInvokeResponseStre
 
     private MessageBody bodyOf(InternalInvokeResponseStream frame, InternalInvokeResponse envelope) {
         long announced = PeerHeaders.contentLength(envelope.getHeadersMap());
+        if (announced > 0 && request.verb().equals("HEAD") && !ResponseEnvelope.isGrpcError(envelope)) {
+            responseBuffered = true;
+            return MessageBody.stream(Flux.empty(), announced);
+        }
         boolean hasNoBody = announced == 0 || request.verb().equals("HEAD") || ResponseEnvelope.isGrpcError(envelope);
         if (hasNoBody || frame.getPayload().getData().size() == announced) {
             responseBuffered = true;

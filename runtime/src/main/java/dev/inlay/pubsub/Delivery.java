@@ -34,7 +34,7 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
-     * @param dropsInvalid whether a message without a valid event is dropped. Otherwise it is delivered again, as by Dapr
+     * @param dropsInvalid whether an event that cannot be routed is dropped. Otherwise it is delivered again, as by Dapr
      * @param skipsFailedRules whether a rule that cannot be evaluated leaves the event to the next route
      */
     Delivery(
@@ -88,18 +88,22 @@ final class Delivery implements MessageBroker.MessageHandler {
             }
             path = rules.path(event::toRoutedJson, skipsFailedRules);
         } catch (CodecException | IllegalArgumentException invalid) {
-            if (dropsInvalid) {
-                boolean isUnreadable = invalid instanceof CodecException;
+            // No attempt makes such a message readable, and it would hold up the messages behind it for ever.
+            boolean isUnreadable = invalid instanceof CodecException;
+            if (isUnreadable || dropsInvalid) {
                 String cure = isUnreadable
                         ? " (cure: the metadata rawPayload=true of the subscription, if it has no CloudEvent)"
                         : "";
                 String reason = ErrorMessages.of(invalid) + cure;
                 // The message of a parser quotes the payload.
                 LOG.warn(
-                        "A message of topic {} in {} is not delivered again: {}",
+                        "A message of topic {} in {} is not delivered again: {}{}",
                         message.topic(),
                         subscription.pubsub(),
-                        isUnreadable ? "it is no valid CloudEvent" + cure : reason);
+                        isUnreadable ? "it is no valid CloudEvent" + cure : reason,
+                        deadLetters.isEnabled()
+                                ? ""
+                                : "; it is dropped, because the subscription has no deadLetterTopic");
                 return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.rejected(reason)));
             }
             return notSent(message, MessageHeaders.empty(), Mono.error(invalid));

@@ -4,6 +4,7 @@ import dev.inlay.error.ErrorCode;
 import dev.inlay.error.StateError;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,15 +50,19 @@ public final class BulkStateException extends StateStoreException {
         return failures;
     }
 
-    /** Executes every operation, and then fails if some have failed. */
+    /** Executes every operation, those of one key in their order, and then fails if some have failed. */
     static Mono<Void> collect(List<StoreOperation> operations, Function<StoreOperation, Mono<Void>> apply) {
         return Mono.defer(() -> {
             Map<String, Throwable> failures = new ConcurrentHashMap<>();
-            return Flux.fromIterable(operations)
-                    .flatMap(operation -> apply.apply(operation).onErrorResume(error -> {
+            Function<StoreOperation, Mono<Void>> noting =
+                    operation -> apply.apply(operation).onErrorResume(error -> {
                         failures.put(operation.key(), error);
                         return Mono.empty();
-                    }))
+                    });
+            Map<String, List<StoreOperation>> byKey = operations.stream()
+                    .collect(Collectors.groupingBy(StoreOperation::key, LinkedHashMap::new, Collectors.toList()));
+            return Flux.fromIterable(byKey.values())
+                    .flatMap(ofKey -> Flux.fromIterable(ofKey).concatMap(noting))
                     .then(Mono.defer(
                             () -> failures.isEmpty() ? Mono.empty() : Mono.error(new BulkStateException(failures))));
         });

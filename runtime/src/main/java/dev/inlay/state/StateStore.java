@@ -79,7 +79,10 @@ public interface StateStore extends Component {
                         parallelism);
     }
 
-    /** Executes several operations independently. Fails with a {@link BulkStateException} if some of them fail. */
+    /**
+     * Executes several operations independently, but those of one key in their order. Fails with a {@link
+     * BulkStateException} if some of them fail.
+     */
     default Mono<Void> bulk(List<StoreOperation> operations) {
         return BulkStateException.collect(operations, this::apply);
     }

@@ -145,6 +145,34 @@ class Http1ClientTests {
     }
 
     @Test
+    void aGetThatMeetsTheCloseOfAnIdleConnectionIsSentAgain() throws IOException {
+        CompletableFuture<InvokeResponse> call = meetClose("GET", "");
+
+        try (Socket fresh = accept()) {
+            assertThat(answer(fresh, OK)).startsWith("GET /orders ");
+            assertThat(text(call)).isEqualTo("ok");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST, ''", "PUT, ''", "GET, HTTP/1.1 2"})
+    void aCallThatMayChangeSomethingOrWasPartlyAnsweredIsNotSentAgain(String verb, String part) throws IOException {
+        assertThatThrownBy(meetClose(verb, part)::join).cause().hasMessageContaining("may have been executed");
+    }
+
+    /** Sends a request on a used connection, which the application closes after this part of a response. */
+    private CompletableFuture<InvokeResponse> meetClose(String verb, String part) throws IOException {
+        CompletableFuture<InvokeResponse> first = send(POST);
+        try (Socket old = accept()) {
+            answer(old, OK);
+            first.join();
+            CompletableFuture<InvokeResponse> second = send(POST.withVerb(verb));
+            answer(old, part);
+            return second;
+        }
+    }
+
+    @Test
     void callsBeyondTheLimitWaitInOrderUnlessTheyAreCancelled() throws IOException {
         CompletableFuture<InvokeResponse> first = send(POST);
         send(POST.withMethod("cancelled")).cancel(true);

@@ -1,6 +1,7 @@
 package dev.inlay.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -51,7 +52,7 @@ class InvalidResponseTests {
     }
 
     @Test
-    void aTruncatedResponseIsReturnedAsFarAsItWasReceived() throws Exception {
+    void aTruncatedResponseFailsTheCall() throws Exception {
         try (ServerSocket application = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Mono<Void> server = Mono.<Void>fromCallable(() -> {
                         try (Socket caller = application.accept()) {
@@ -66,10 +67,8 @@ class InvalidResponseTests {
             server.subscribe();
             AppChannel channel = connect(application);
 
-            InvokeResponse response = response(channel, new InvokeRequest("orders", "GET", "stale"));
-
-            assertThat(text(response)).isEqualTo("\"ok\"");
-            assertThat(response.body().length()).isEqualTo(4);
+            assertThatThrownBy(() -> response(channel, new InvokeRequest("orders", "GET", "report")))
+                    .hasMessageContaining("the connection was closed during the response");
             server.block(LIMIT);
         }
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.inlay.InlayRuntime;
 import dev.inlay.app.AppHealth;
 import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.binding.internal.ExactData;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.metadata.RuntimeMetadata;
@@ -103,5 +104,29 @@ class BindingClientTests extends BindingFixture {
         assertThat(runtime.api(() -> {}).metadata().get().components())
                 .extracting(RuntimeMetadata.LoadedComponent::capabilities)
                 .containsExactly(List.of("INPUT_BINDING", "OUTPUT_BINDING"), List.of("OUTPUT_BINDING"));
+    }
+
+    @Test
+    void bytesAndObjectsReachTheBindingAsExactData() throws IOException {
+        BlockingBindingClient client = client(binding("queue", "") + retries("outbound"));
+        responder = request ->
+                ExactData.ask(isExact -> Mono.just(new BindingResponse(new byte[isExact ? 1 : 0], Map.of())));
+
+        assertThat(client.invoke("queue", "create", new byte[] {1}).bytes()).hasSize(1);
+        assertThat(client.invoke("queue", "create", 1234).bytes()).hasSize(1);
+        assertThat(client.invoke("queue", "create", "dGVh").bytes()).isEmpty();
+    }
+
+    @Test
+    void textIsReadInTheCharsetOfTheContentType() {
+        byte[] latin = {'G', 'r', (byte) 0xf6};
+        BindingResult result = BindingResult.of(latin, Map.of("Content-Type", "text/plain; charset=ISO-8859-1"));
+
+        assertThat(result.text()).isEqualTo("Grö");
+        assertThat(result.as(String.class)).isEqualTo("Grö");
+        assertThat(result.as(byte[].class)).isEqualTo(latin);
+        assertThat(BindingResult.of("Grö", Map.of("Content-Type", "text/plain; charset=none"))
+                        .text())
+                .isEqualTo("Grö");
     }
 }

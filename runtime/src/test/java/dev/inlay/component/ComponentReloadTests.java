@@ -130,6 +130,18 @@ class ComponentReloadTests {
     }
 
     @Test
+    void aComponentThatIsReadyAfterItsTimeoutDoesNotFailTheNextStart() {
+        connecting.put("a=late", Mono.error(new IllegalStateException("connection refused")));
+        assertThatExceptionOfType(ComponentInitException.class)
+                .isThrownBy(() -> start(part("a", "late").withInitTimeout(Duration.ofMillis(500))));
+
+        connecting.remove("a=late");
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> handle("a").ifReady() != null);
+
+        registry().start().block(LIMIT);
+    }
+
+    @Test
     void anUnchangedManifestInAnotherFileHasNoEffect() {
         start(part("a", "1"));
         ComponentManifest moved = ComponentManifest.of(

@@ -83,7 +83,7 @@ class HostileManifestTests {
     void invalidUtf8IsRejected() {
         assertThat(loader.parse("evil.yaml", new byte[] {'a', ':', ' ', (byte) 0xC3, 0x28}, faults))
                 .isEmpty();
-        assertThat(faults).singleElement().hasToString("evil.yaml: is not text in UTF-8 (expected: YAML in UTF-8)");
+        assertThat(faults).singleElement().asString().contains("evil.yaml: line ", "save the file as UTF-8");
     }
 
     @Test

@@ -109,7 +109,6 @@ class UnresolvedSecretsTests {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             vautl      | names 'vautl', which is not defined (did you mean vault?)
             kubernetes | names 'kubernetes', which is not defined
-            null       | is missing, but spec.metadata[password] refers to the secret 'db'
             """)
     void theApplicationStartsWithoutAComponentWhoseStoreIsMissing(String store, String problem) {
         start(VAULT, database(store, "{name: db, key: word}"));
@@ -120,6 +119,18 @@ class UnresolvedSecretsTests {
         assertThatExceptionOfType(ComponentInitException.class)
                 .isThrownBy(() -> await(database().whenReady()))
                 .withMessageContaining(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', null", "', value: fallback', fallback"})
+    void aComponentThatNamesNoStoreStartsWithoutItsSecret(String value, String password) {
+        start(VAULT, database("null", "{name: db, key: word}" + value));
+
+        assertThat(logins).containsExactly(password);
+        assertThat(log.at(Level.WARN))
+                .singleElement()
+                .asString()
+                .contains("starts without a secret", "spec.metadata[password]", "auth.secretStore is missing");
     }
 
     @Test

@@ -73,6 +73,12 @@ class CutCallsTests {
         }
 
         int mostAttempts() {
+            // A GET that meets the close of a used connection to the application is sent once more.
+            boolean isRepeated = way == Way.HTTP && behindCallee && verb.equals("GET");
+            return mostAttemptsOfCaller() + (isRepeated ? 1 : 0);
+        }
+
+        private int mostAttemptsOfCaller() {
             if (policy) {
                 return 1 + CutInstances.POLICY_RETRIES;
             }

@@ -83,15 +83,15 @@ class InvocationFailureTests {
     }
 
     @Test
-    void theVerbConnectIsRejectedAndAnUnknownOneBecomesPost() {
+    void theVerbConnectAndUnknownVerbsAreRejected() {
         fixture.own = ECHO;
         fixture.serve("callee", AccessControl.none(), ECHO);
 
         assertThat(failure("self", "connect", "x"))
                 .hasMessage("failed to invoke, id: self, err: rpc error: code = InvalidArgument desc = invalid HTTP"
                         + " verb");
-        assertThat(text("self", "frob", "x")).isEqualTo("POST /x");
-        assertThat(text("callee", "frob", "x")).isEqualTo("POST /x");
+        assertThat(failure("self", "QUERY", "x")).hasMessageContaining("cannot pass the HTTP verb QUERY");
+        assertThat(failure("callee", "PROPFIND", "x")).hasMessageContaining("cannot pass the HTTP verb PROPFIND");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.inlay.cli.doctor;
 
+import dev.inlay.cli.internal.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +61,7 @@ enum MissingBlock {
         if (!isSource || Files.size(file) > MAX_SOURCE_SIZE) {
             return List.of();
         }
-        String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+        String text = TextFiles.decodeLeniently(Files.readAllBytes(file));
         return Stream.of(values())
                 .filter(block -> block.names.stream().anyMatch(text::contains))
                 .toList();

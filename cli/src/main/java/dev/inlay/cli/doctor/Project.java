@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -26,6 +27,15 @@ final class Project {
     /** A Kubernetes object whose pods ask for a sidecar. */
     record Workload(Path file, String appId, String configuration) {}
 
+    /** The resource types for components, in Azure Container Apps (also as a nested resource) and in Radius. */
+    private static final Pattern COMPONENT_AS_CODE = Pattern.compile(
+            "Environments/daprComponents|['\"]daprComponents['\"@]|_environment_dapr_component|Applications\\.Dapr/"
+                    + "|dapr\\.io/Component@",
+            Pattern.CASE_INSENSITIVE);
+
+    /** The limit of Azure Resource Manager for a template. Larger files are data. */
+    private static final long MAX_INFRASTRUCTURE_SIZE = 4 << 20;
+
     final Path root;
     final List<Manifest> manifests = new ArrayList<>();
     final List<Workload> workloads = new ArrayList<>();
@@ -36,6 +46,9 @@ final class Project {
 
     /** Components in the format of Azure Container Apps. */
     final List<Path> containerApps = new ArrayList<>();
+
+    /** Files of Bicep, Azure Resource Manager or Terraform that define components. */
+    final List<Path> infrastructure = new ArrayList<>();
 
     final List<Path> unreadable = new ArrayList<>();
     final Map<MissingBlock, List<Path>> missingBlocks = new EnumMap<>(MissingBlock.class);
@@ -65,6 +78,9 @@ final class Project {
         for (MissingBlock block : MissingBlock.usedIn(file)) {
             missingBlocks.computeIfAbsent(block, first -> new ArrayList<>()).add(file);
         }
+        if (definesComponentsAsCode(file)) {
+            infrastructure.add(file);
+        }
         if (!Set.of("yaml", "yml").contains(ProjectFiles.extension(file))) {
             return;
         }
@@ -90,6 +106,12 @@ final class Project {
                 }
             }
         }
+    }
+
+    private static boolean definesComponentsAsCode(Path file) throws IOException {
+        return Set.of("bicep", "json", "tf").contains(ProjectFiles.extension(file))
+                && Files.size(file) <= MAX_INFRASTRUCTURE_SIZE
+                && COMPONENT_AS_CODE.matcher(ProjectFiles.read(file)).find();
     }
 
     private @Nullable Path chartOf(Path file) {

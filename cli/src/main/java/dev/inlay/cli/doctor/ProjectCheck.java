@@ -132,17 +132,31 @@ final class ProjectCheck {
             if (!reply.errors().isEmpty()) {
                 reasons.add("its manifests are refused");
             }
+            List<String> doubts = new ArrayList<>();
+            boolean sharesFolder = template.apps().stream()
+                    .anyMatch(other ->
+                            !other.appId().equals(app.appId()) && sources(other).equals(sources(app)));
             project.missingBlocks.forEach((block, files) -> {
                 if (files.stream().anyMatch(source -> isIn(app, source, template))) {
-                    reasons.add("its folder uses " + block.title());
+                    (sharesFolder ? doubts : reasons).add("its folder uses " + block.title());
                 }
             });
-            String subject = app.appId() + " of " + project.relative(file);
-            findings.add(
-                    reasons.isEmpty()
-                            ? Finding.good(subject + " runs")
-                            : Finding.error(subject + " does not run: " + String.join(", and ", reasons)));
+            findings.add(verdict(app.appId() + " of " + project.relative(file), reasons, doubts));
         }
+    }
+
+    /** Only the reasons are certain. The doubts are about a folder with the code of several applications. */
+    private static Finding verdict(String subject, List<String> reasons, List<String> doubts) {
+        if (!reasons.isEmpty()) {
+            return Finding.error(subject + " does not run: " + String.join(", and ", reasons));
+        }
+        return doubts.isEmpty()
+                ? Finding.good(subject + " runs")
+                : new Finding(
+                        Level.UNCHECKED,
+                        subject + " may run: " + String.join(", and ", doubts)
+                                + ", but other applications share the folder",
+                        "It runs unless the files named above are part of it");
     }
 
     /** Whether a file is in the folder of an application, and not in that of another one below it. */
@@ -227,6 +241,12 @@ final class ProjectCheck {
                                     .distinct()
                                     .toList()),
                     "Inlay reads Dapr's own format, with kind: Component"));
+        }
+        if (!project.infrastructure.isEmpty()) {
+            findings.add(new Finding(
+                    Level.UNCHECKED,
+                    "Components in Bicep, ARM or Terraform files are not checked: " + join(project.infrastructure),
+                    "Write them as manifests with kind: Component, and check those"));
         }
         project.unreadable.forEach(file -> findings.add(new Finding(
                 Level.UNCHECKED, project.relative(file) + " cannot be read", "Correct it, if it is for Dapr")));

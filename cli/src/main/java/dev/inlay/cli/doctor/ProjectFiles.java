@@ -1,8 +1,7 @@
 package dev.inlay.cli.doctor;
 
+import dev.inlay.cli.internal.TextFiles;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** Finds and reads the files that the authors of a project have written. */
 final class ProjectFiles {
@@ -65,15 +63,11 @@ final class ProjectFiles {
         return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /** The text of a file, in the encoding of its byte order mark or else in UTF-8. */
+    /** The text of a file, to sort the file. Whoever validates the file reports a wrong encoding. */
     static String read(Path file) throws IOException {
         if (Files.size(file) > MAX_SIZE) {
             throw new IOException("it has more than " + MAX_SIZE + " bytes");
         }
-        try (Reader reader = new UnicodeReader(Files.newInputStream(file))) {
-            StringWriter text = new StringWriter();
-            reader.transferTo(text);
-            return text.toString();
-        }
+        return TextFiles.decodeLeniently(Files.readAllBytes(file));
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.cli.kubernetes;
 
+import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.terminal.FileErrors;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -9,7 +10,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,21 +83,21 @@ final class Manifests {
     private static Map<String, String> texts(String source, Path workingDirectory) {
         try {
             if (source.equals("-")) {
-                return Map.of("standard input", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+                return Map.of("standard input", TextFiles.decodeLeniently(System.in.readAllBytes()));
             }
             if (source.matches("https?://.*")) {
                 return Map.of(source, fetch(URI.create(source)));
             }
             Path path = workingDirectory.resolve(source);
             if (!Files.isDirectory(path)) {
-                return Map.of(source, Files.readString(path));
+                return Map.of(source, TextFiles.read(path));
             }
             try (Stream<Path> files = Files.walk(path)) {
                 Map<String, String> texts = new LinkedHashMap<>();
                 for (Path file : files.filter(file -> file.toString().matches("(?i).*\\.(ya?ml|json)"))
                         .sorted()
                         .toList()) {
-                    texts.put(file.toString(), Files.readString(file));
+                    texts.put(file.toString(), TextFiles.read(file));
                 }
                 return texts;
             }
@@ -113,13 +113,13 @@ final class Manifests {
                 .followRedirects(HttpClient.Redirect.NORMAL)
                 .build();
         try {
-            HttpResponse<String> response = client.send(
-                    HttpRequest.newBuilder(address).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<byte[]> response = client.send(
+                    HttpRequest.newBuilder(address).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != HTTP_OK) {
                 throw new CommandFailedException(
                         address + " answers with status " + response.statusCode() + " (expected: 200)");
             }
-            return response.body();
+            return TextFiles.decodeLeniently(response.body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException(address + " was not read: interrupted");

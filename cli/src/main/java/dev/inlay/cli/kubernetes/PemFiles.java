@@ -1,5 +1,6 @@
 package dev.inlay.cli.kubernetes;
 
+import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.terminal.FileErrors;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class PemFiles {
     /** Reads a file. */
     static String read(Path file) {
         try {
-            return Files.readString(file);
+            return TextFiles.read(file);
         } catch (IOException e) {
             throw new CommandFailedException(
                     file + " cannot be read (expected: a file in PEM form): " + FileErrors.describe(e));

@@ -1,9 +1,8 @@
 package dev.inlay.cli.run;
 
+import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.internal.YamlAliases;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Finds files of components that are where a sidecar in the folder of the template looks for them. In the folder of its
@@ -48,10 +46,8 @@ final class ComponentFiles {
 
     private static List<Path> files(Path manifest) {
         List<Path> files = new ArrayList<>();
-        try (Reader reader = new UnicodeReader(Files.newInputStream(manifest))) {
-            StringWriter content = new StringWriter();
-            reader.transferTo(content);
-            String text = content.toString();
+        try {
+            String text = TextFiles.read(manifest);
             YamlAliases.check(text);
             for (Object document : new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(text)) {
                 if (document instanceof Map<?, ?> resource

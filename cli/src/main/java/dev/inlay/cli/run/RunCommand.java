@@ -1,6 +1,7 @@
 package dev.inlay.cli.run;
 
 import dev.inlay.cli.internal.Checkout;
+import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.registry.LocalControlPlane;
 import dev.inlay.cli.registry.RegisteredRun;
 import dev.inlay.cli.registry.RunRegistry;
@@ -8,7 +9,6 @@ import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.Folders;
 import dev.inlay.cli.terminal.Terminal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -176,7 +176,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         RunTemplate template = file.equals("-")
                 ? TemplateReader.readText(
-                        new String(System.in.readAllBytes(), StandardCharsets.UTF_8), workingDirectory, this::warn)
+                        TextFiles.decodeLeniently(System.in.readAllBytes()), workingDirectory, this::warn)
                 : TemplateReader.readFile(workingDirectory.resolve(file).normalize(), this::warn);
         if (isOnKubernetes) {
             return ClusterTemplate.run(template, environment, terminal, deployer);

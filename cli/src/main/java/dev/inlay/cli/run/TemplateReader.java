@@ -1,5 +1,6 @@
 package dev.inlay.cli.run;
 
+import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.internal.YamlAliases;
 import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.NearestName;
@@ -66,7 +67,7 @@ final class TemplateReader {
         try {
             Path directory = file.toAbsolutePath().resolveSibling("").normalize();
             return new TemplateReader(file, String.valueOf(file.getFileName()), directory, warnings)
-                    .read(Files.readString(file));
+                    .read(TextFiles.read(file));
         } catch (IOException e) {
             throw cannotRead(file, "cannot be read (" + FileErrors.describe(e) + ")");
         }

@@ -3,6 +3,7 @@ package dev.inlay.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,6 +111,53 @@ class ProjectCheckTests {
 
         assertThat(requests).singleElement().satisfies(request -> assertThat(request.resources())
                 .containsExactly(Path.of("components/store.yaml")));
+    }
+
+    @Test
+    void applicationsThatShareAFolderAreNotRefusedForTheCodeOfOne() throws IOException {
+        write("dapr.yaml", "{version: 1, apps: [{appDirPath: ., appID: mailer}, {appDirPath: ., appID: shipping}]}");
+        write("shipping/app.py", "import dapr.ext.workflow");
+
+        assertThat(findings())
+                .contains(
+                        "ERROR Inlay does not have workflows, used in shipping/app.py",
+                        "UNCHECKED mailer of dapr.yaml may run: its folder uses workflows, but other applications share the folder")
+                .noneMatch(finding -> finding.contains("does not run"));
+    }
+
+    @Test
+    void componentsInInfrastructureCodeAreListedAsNotChecked() throws IOException {
+        write("bus.bicep", "resource bus 'Microsoft.App/managedEnvironments/daprComponents@2023-05-01' = {}");
+        write("bus.json", "{\"type\": \"Microsoft.App/managedEnvironments/daprComponents\"}");
+        write("bus.tf", "resource \"azurerm_container_app_environment_dapr_component\" \"bus\" {}");
+        write("nested.bicep", "resource bus 'daprComponents@2022-03-01' = {}");
+        write("network.bicep", "resource net 'Microsoft.Network/virtualNetworks@2023-05-01' = {}");
+
+        assertThat(findings())
+                .containsExactly("UNCHECKED Components in Bicep, ARM or Terraform files are not checked: "
+                        + "bus.bicep, bus.json, bus.tf, nested.bicep");
+    }
+
+    @Test
+    void templatesAndSourcesAreReadInTheEncodingsOfWindows() throws IOException {
+        for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            Charset charset = Charset.forName(encoding);
+            Files.writeString(
+                    folder.resolve("dapr.yaml"),
+                    "\uFEFFversion: 1\r\napps: [{appDirPath: ., appID: orders}]\r\n",
+                    charset);
+            Files.writeString(folder.resolve("requirements.txt"), "\uFEFFdapr-ext-workflow\r\n", charset);
+
+            assertThat(findings()).contains("ERROR orders of dapr.yaml does not run: its folder uses workflows");
+        }
+    }
+
+    @Test
+    void theErrorForATemplateInACodePageNamesTheEncoding() throws IOException {
+        Files.writeString(
+                folder.resolve("dapr.yaml"), "version: 1\n# Zürich\napps: []", Charset.forName("windows-1252"));
+
+        assertThat(findings()).singleElement().asString().contains("line 2", "Windows-1252");
     }
 
     /** The validator refuses everything for the application {@code billing}. */

@@ -3,6 +3,7 @@ package dev.inlay.controlplane.kubernetes;
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.process.user.ContainerUser;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -11,7 +12,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -140,7 +140,7 @@ public final class KubernetesClients {
         if (base64 != null) {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.US_ASCII);
         }
-        return file == null ? "" : Files.readString(Path.of(file));
+        return file == null ? "" : TextFiles.read(Path.of(file));
     }
 
     /** The namespace of this process: the environment variable {@code NAMESPACE}, else {@code default}. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.format.NewerFormatException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -81,7 +82,7 @@ final class FileBundleStore implements BundleStore {
         Map<Part, String> parts = new EnumMap<>(Part.class);
         files.forEach((part, file) -> {
             try {
-                parts.put(part, Files.readString(file));
+                parts.put(part, TextFiles.read(file));
             } catch (NoSuchFileException missing) {
                 // A missing file is a missing part.
             } catch (IOException e) {

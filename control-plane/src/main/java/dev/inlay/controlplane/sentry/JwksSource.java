@@ -5,6 +5,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
@@ -62,7 +63,7 @@ interface JwksSource {
             }
             Path file = Path.of(source);
             if (Files.isRegularFile(file)) {
-                return keyId -> JWKSet.parse(Files.readString(file));
+                return keyId -> JWKSet.parse(TextFiles.read(file));
             }
             JWKSet fixed = JWKSet.parse(new String(Base64.getDecoder().decode(source), StandardCharsets.UTF_8));
             return keyId -> fixed;
@@ -84,7 +85,7 @@ interface JwksSource {
         String pem = authority.contains("-----BEGIN")
                 ? authority
                 : Files.exists(Path.of(authority))
-                        ? Files.readString(Path.of(authority))
+                        ? TextFiles.read(Path.of(authority))
                         : new String(Base64.getDecoder().decode(authority), StandardCharsets.UTF_8);
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.error.AddressUnavailableException;
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -99,8 +99,8 @@ final class OidcServer {
     private SslContext context() {
         try {
             return SslContextBuilder.forServer(
-                            Pem.privateKey(Files.readString(Path.of(settings.key))),
-                            Pem.certificates(Files.readString(Path.of(settings.certificate))))
+                            Pem.privateKey(TextFiles.read(Path.of(settings.key))),
+                            Pem.certificates(TextFiles.read(Path.of(settings.certificate))))
                     .build();
         } catch (IOException | IllegalArgumentException e) {
             throw new StartupException(

@@ -2,13 +2,13 @@ package dev.inlay.controlplane.sentry;
 
 import dev.inlay.controlplane.kubernetes.DaprResources;
 import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.yaml.YamlLimits;
 import dev.inlay.time.Durations;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
     /** @throws StartupException if the file does not exist or is invalid */
     static SentrySettings ofFile(String path) {
         try {
-            Object document = YamlLimits.load(Files.readString(Path.of(path)));
+            Object document = YamlLimits.load(TextFiles.read(Path.of(path)));
             return of(document, path);
         } catch (NoSuchFileException e) {
             throw notFound(path, "stat " + path + ": no such file or directory", e);

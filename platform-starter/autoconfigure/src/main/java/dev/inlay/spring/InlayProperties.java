@@ -413,13 +413,29 @@ public record InlayProperties(
      *     application's. The default components use that connection, too.
      * @param member Whether this instance joins the cluster. If not, it runs alone with the same default components, and takes the
      *     application's jobs and reminders out of the cluster.
+     * @param initTimeout Time that the start waits for the cluster's database. Instances that start together also wait this long for
+     *     the one that creates the tables.
      */
     public record Cluster(
             @Nullable Store store,
             @DefaultValue("5s") Duration lease,
             @Nullable String sslBundle,
             @DefaultValue Map<String, String> metadata,
-            @DefaultValue("true") boolean member) {
+            @DefaultValue("true") boolean member,
+            @DefaultValue("30s") Duration initTimeout) {
+
+        @ConstructorBinding
+        public Cluster {}
+
+        /** Settings with the default init timeout. */
+        public Cluster(
+                @Nullable Store store,
+                Duration lease,
+                @Nullable String sslBundle,
+                Map<String, String> metadata,
+                boolean member) {
+            this(store, lease, sslBundle, metadata, member, Duration.ofSeconds(30));
+        }
 
         /** The databases that can keep a cluster. */
         public enum Store {

@@ -86,7 +86,11 @@ final class BindingEndpoints implements HttpBlock {
     /** An external system chooses the metadata, so those that HTTP cannot transport are left out. */
     private static InvokeResponse withMetadata(InvokeResponse response, Map<String, String> metadata) {
         MessageHeaders.Builder headers = response.headers().toBuilder();
-        metadata.forEach((name, value) -> {
+        Map<String, String> fitting = MetadataHeaders.fitting(metadata);
+        if (fitting.size() < metadata.size()) {
+            headers.add("inlay-omitted-metadata", Integer.toString(metadata.size() - fitting.size()));
+        }
+        fitting.forEach((name, value) -> {
             String encoded = new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).strip();
             if (HttpHeaderValidationUtil.validateToken(name) < 0
                     && HttpHeaderValidationUtil.validateValidHeaderValue(encoded) < 0) {

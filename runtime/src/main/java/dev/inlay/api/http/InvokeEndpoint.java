@@ -2,6 +2,7 @@ package dev.inlay.api.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.inlay.api.ApiBackend;
+import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
 import dev.inlay.internal.memory.MemoryLimitException;
@@ -13,7 +14,7 @@ import dev.inlay.message.MessageHeaders;
 import dev.inlay.telemetry.TraceHeaders;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
 import reactor.core.publisher.Mono;
 
 /** Invokes other applications. Handles all requests without a route. */
@@ -22,9 +23,6 @@ final class InvokeEndpoint implements HttpBlock {
     private static final String NAME = "InvokeService";
     static final String VERSION = "v1.0";
     static final String PATH = "invoke/*";
-
-    private static final Set<String> VERBS =
-            Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "CONNECT", "OPTIONS", "TRACE");
 
     private final InvokeClient invoke;
     private final HttpEndpoints endpoints;
@@ -47,15 +45,27 @@ final class InvokeEndpoint implements HttpBlock {
 
     Mono<InvokeResponse> answer(InvokeRequest request) {
         InvokeTarget target = InvokeTarget.of(request);
+        refuseWebSocket(request.headers());
         InvokeRequest call = new InvokeRequest(
                 target.appId(),
-                // Dapr sends all other verbs as POST.
-                VERBS.contains(request.verb()) ? request.verb() : "POST",
+                request.verb(),
                 target.method(),
-                request.query(),
+                RequestPath.escapeNonAscii(request.query()),
                 TraceHeaders.withTraceParent(withoutTarget(request.headers())),
                 request.body());
         return invoke.exchange(call).onErrorMap(error -> failed(target, error));
+    }
+
+    /** Other upgrades, as to h2c, are offers: their clients go on without them. */
+    private static void refuseWebSocket(MessageHeaders headers) {
+        for (String protocols : headers.all("upgrade")) {
+            if (protocols.toLowerCase(Locale.ROOT).contains("websocket")) {
+                throw InlayException.of(
+                        CommonError.BAD_REQUEST,
+                        "service invocation cannot pass a WebSocket (expected: a direct connection to the application,"
+                                + " or a streamed response such as server-sent events)");
+            }
+        }
     }
 
     /** The name for logs that hide paths. Contains the app id, but no URL. */

@@ -73,6 +73,20 @@ final class RequestPath {
         return encoded.toString();
     }
 
+    /** Percent-encodes the bytes beyond ASCII in a query. Each arrives as one character, which would be sent on as two bytes of UTF-8. */
+    static String escapeNonAscii(String query) {
+        StringBuilder encoded = new StringBuilder(query.length());
+        for (int i = 0; i < query.length(); i++) {
+            char c = query.charAt(i);
+            if (c >= 0x80 && c <= 0xff) {
+                encoded.append('%').append(hexDigit(c >> 4)).append(hexDigit(c));
+            } else {
+                encoded.append(c);
+            }
+        }
+        return encoded.toString();
+    }
+
     private static char hexDigit(int value) {
         return Character.toUpperCase(Character.forDigit(value & 0xf, 16));
     }

@@ -6,7 +6,7 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.OctetSequenceKey;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.JSONObjectUtils;
-import java.nio.charset.StandardCharsets;
+import dev.inlay.internal.file.TextFiles;
 import java.security.Key;
 import java.text.ParseException;
 import java.util.HashMap;
@@ -59,9 +59,8 @@ public final class JsonWebKeys {
 
     /** The error is dropped, because it may quote the document. */
     private static @Nullable Map<String, Object> object(byte[] document) {
-        String text = new String(document, StandardCharsets.UTF_8);
         try {
-            return JSONObjectUtils.parse(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            return JSONObjectUtils.parse(TextFiles.decodeLeniently(document));
         } catch (ParseException | RuntimeException e) {
             return null;
         }

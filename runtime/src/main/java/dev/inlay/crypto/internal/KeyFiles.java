@@ -1,6 +1,7 @@
 package dev.inlay.crypto.internal;
 
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Key;
@@ -16,9 +17,6 @@ public final class KeyFiles {
     /** Random bytes of these sizes are a key, whatever they begin with. */
     private static final List<Integer> AES_KEY_SIZES = List.of(16, 24, 32);
 
-    /** That of UTF-8, read as ISO 8859-1. */
-    private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
-
     private static final Pattern LINE_BREAKS = Pattern.compile("[\r\n]");
 
     private KeyFiles() {}
@@ -28,12 +26,10 @@ public final class KeyFiles {
      * @throws dev.inlay.crypto.UnusableKeyException if the bytes are no key; the message does not contain them
      */
     public static LocalKey parse(String name, String fileName, byte[] content) throws GeneralSecurityException {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
         boolean mayBeRaw = AES_KEY_SIZES.contains(content.length);
-        if (!mayBeRaw) {
-            text = text.substring(text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0)
-                    .strip();
-        }
+        String text = mayBeRaw
+                ? new String(content, StandardCharsets.ISO_8859_1)
+                : TextFiles.decodeLeniently(content).strip();
         String file = fileName.toLowerCase(Locale.ROOT);
         if (text.isEmpty()) {
             throw LocalKey.unusable(name, "is empty");

@@ -1,10 +1,14 @@
 package dev.inlay.identity.internal;
 
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import javax.net.ssl.SSLException;
 
 /** Builds the TLS contexts of connections between programs. They use TLS 1.3 or 1.2, which is Dapr's minimum. */
@@ -18,7 +22,21 @@ public final class TlsContexts {
     private TlsContexts() {}
 
     public static SslContext forGrpc(SslContextBuilder builder) {
-        return build(GrpcSslContexts.configure(builder, SslProvider.JDK));
+        return build(GrpcSslContexts.configure(builder, SslProvider.JDK)
+                .ciphers(cipherSuites(System.getProperty("java.vm.info", "")), SupportedCipherSuiteFilter.INSTANCE));
+    }
+
+    /**
+     * gRPC's cipher suites, the fastest first. Only the C2 compiler uses the processor's AES instructions, and without them ChaCha20 is
+     * several times faster than AES-GCM. A JVM that has only C1 describes itself as "emulated-client".
+     */
+    static List<String> cipherSuites(String vmInfo) {
+        if (!vmInfo.contains("emulated-client")) {
+            return Http2SecurityUtil.CIPHERS;
+        }
+        return Http2SecurityUtil.CIPHERS.stream()
+                .sorted(Comparator.comparing(suite -> !suite.contains("CHACHA20")))
+                .toList();
     }
 
     public static SslContext build(SslContextBuilder builder) {

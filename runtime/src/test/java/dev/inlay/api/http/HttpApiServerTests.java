@@ -171,6 +171,28 @@ class HttpApiServerTests {
         }
     }
 
+    @Test
+    void a_websocket_is_refused_with_the_reason() throws IOException {
+        api.start();
+        try (Socket socket = api.connect()) {
+            ApiServerFixture.write(
+                    socket,
+                    "GET /v1.0/invoke/x/method/y HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: WebSocket\r\n\r\n");
+            ApiServerFixture.readUntil(socket, "cannot pass a WebSocket");
+        }
+    }
+
+    @Test
+    void a_query_with_unescaped_utf_8_keeps_its_text() throws IOException {
+        api.start();
+        try (Socket socket = api.connect()) {
+            socket.getOutputStream()
+                    .write("GET /v1.0/invoke/x/method/y?city=Zürich&a=%20 HTTP/1.1\r\nHost: x\r\n\r\n"
+                            .getBytes(StandardCharsets.UTF_8));
+            ApiServerFixture.readUntil(socket, "called /y?city=Z%C3%BCrich&a=%20");
+        }
+    }
+
     private Version versionAfterUpgrade() throws Exception {
         return versionAfterUpgrade(api);
     }

@@ -533,6 +533,35 @@ public abstract class MessageBrokerKit implements ComponentRules {
     }
 
     @Test
+    void a_message_that_is_no_event_holds_up_neither_its_key_nor_another_topic() {
+        List<String> topics = List.of(topic, topic + "-other");
+        try (SubscribingApplication application = new SubscribingApplication(broker(), topics)) {
+            application.start();
+            for (String each : topics) {
+                // A broker may not keep what is published before the subscription has begun.
+                String probe = "probe of " + each + ".";
+                eventually(() -> {
+                    await(broker().publish(ofDevice(each, "{\"data\":\"" + probe + "\"}")));
+                    assertThat(application.count(probe)).isPositive();
+                });
+            }
+
+            for (String invalid : List.of("", "21.5", "ON", "[1]", "{\"data\":")) {
+                await(broker().publish(ofDevice(topic, invalid)));
+            }
+            for (String each : topics) {
+                await(broker().publish(ofDevice(each, "{\"data\":\"later in " + each + ".\"}")));
+            }
+
+            eventually(() -> assertThat(topics).allMatch(each -> application.count("later in " + each + ".") > 0));
+        }
+    }
+
+    private static BrokerMessage ofDevice(String to, String text) {
+        return new BrokerMessage(to, text.getBytes(StandardCharsets.UTF_8), Map.of(BrokerMessage.KEY, "device"));
+    }
+
+    @Test
     void closing_the_broker_ends_its_subscriptions() {
         Disposable subscription = subscribe(topic, new CopyOnWriteArrayList<>());
 

@@ -33,7 +33,7 @@ public final class RejectingApplication implements AutoCloseable {
     /** The name of its broker. */
     public static final String PUBSUB = "pubsub";
 
-    private static final String TYPE = "pubsub.under-test";
+    static final String TYPE = "pubsub.under-test";
 
     private final InlayRuntime runtime;
 
@@ -73,7 +73,7 @@ public final class RejectingApplication implements AutoCloseable {
         runtime.stop().block(Calls.TIMEOUT);
     }
 
-    private record Factory(MessageBroker broker) implements ComponentFactory {
+    record Factory(MessageBroker broker) implements ComponentFactory {
 
         @Override
         public String type() {

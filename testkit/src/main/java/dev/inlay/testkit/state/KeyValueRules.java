@@ -5,10 +5,12 @@ import static dev.inlay.testkit.state.StoreUnderTest.raw;
 import static dev.inlay.testkit.state.StoreUnderTest.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.StateFeature;
+import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreOperation;
@@ -178,6 +180,70 @@ interface KeyValueRules extends StateRules {
         underTest().assertHolds("app||bulk-299", json(299));
         underTest().assertAbsent("app||gone");
         underTest().store().bulk(List.of()).block(Calls.TIMEOUT);
+    }
+
+    @Test
+    default void the_last_value_of_a_key_in_a_bulk_write_counts() {
+        List<String> keys = new ArrayList<>();
+        List<StoreOperation> operations = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            String key = "app||repeated-" + i;
+            keys.add(key);
+            List.of("placed", "packed", "paid").forEach(status -> operations.add(write(key, json(status))));
+        }
+        underTest().store().bulk(operations).block(Calls.TIMEOUT);
+        keys.forEach(key -> underTest().assertHolds(key, json("paid")));
+    }
+
+    @Test
+    default void any_java_string_is_kept_or_refused_with_a_cause() {
+        // Joined at random, the halves of a surrogate pair are sometimes alone.
+        List<String> parts = List.of(
+                "\0",
+                "\uD83D",
+                "\uDCE6",
+                "\uD83D\uDCE6",
+                "\uFFFF",
+                "\uFEFF",
+                "\u2028",
+                "\\",
+                "\\u0000",
+                "\"",
+                "'",
+                "\n",
+                " ",
+                "$",
+                "ü",
+                "a",
+                "1",
+                "null",
+                "2025-03-01T10:00:00.500Z");
+        Random random = new Random(1);
+        for (int i = 0; i < 60; i++) {
+            StringBuilder text = new StringBuilder(parts.get(i % parts.size()));
+            for (int more = i / parts.size(); more > 0; more--) {
+                text.append(parts.get(random.nextInt(parts.size())));
+            }
+            assertKeptOrRefused("app||text-" + i, text.toString());
+        }
+    }
+
+    private void assertKeptOrRefused(String key, String text) {
+        StateValue value = json(text);
+        try {
+            underTest().set(key, value);
+        } catch (StateStoreException refusal) {
+            assertThat(text.codePoints())
+                    .as("Only a text with U+0000 or half a surrogate pair may be refused: %s", refusal)
+                    .anyMatch(point -> point == 0 || Character.getType(point) == Character.SURROGATE);
+            assertThat(refusal.getMessage()).isNotBlank();
+            underTest().assertAbsent(key);
+            return;
+        }
+        underTest().assertHolds(key, value);
+        String read = JsonCodec.standard()
+                .decode(underTest().existingInBulk(key).value().bytes(), String.class);
+        assertThat(read).isEqualTo(text);
     }
 
     @Test

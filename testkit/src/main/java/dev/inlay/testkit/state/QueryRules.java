@@ -18,6 +18,7 @@ import dev.inlay.state.StateQueryResult;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,38 @@ interface QueryRules extends StateRules {
             }
         }
         assertThat(found).containsExactly("app||dee", "app||cid", "app||bob", "app||ann");
+    }
+
+    @Test
+    default void timestamps_are_compared_and_sorted_by_time() {
+        underTest().requires(StateFeature.QUERY_API);
+        List<String> seconds = List.of("00", "01", "01.000000001", "01.25", "01.500", "01.500500", "02.000");
+        List<String> all = new ArrayList<>();
+        for (String second : seconds) {
+            // The keys have the opposite order. The field is the one for which stores have an index of texts.
+            String name = "t" + (seconds.size() - all.size());
+            writePerson(name, "2025-03-01T10:00:" + second + "Z", 1);
+            all.add("app||" + name);
+        }
+        for (int i = 0; i < all.size(); i++) {
+            String text = "2025-03-01T10:00:" + seconds.get(i) + "Z";
+            Instant time = Instant.parse(text);
+            assertThat(keys(new Compare(Operator.LT, "city", time))).hasSameElementsAs(all.subList(0, i));
+            assertThat(keys(new Compare(Operator.LTE, "city", text))).hasSameElementsAs(all.subList(0, i + 1));
+            assertThat(keys(new Compare(Operator.GT, "city", text))).hasSameElementsAs(all.subList(i + 1, all.size()));
+            assertThat(keys(new Compare(Operator.GTE, "city", time))).hasSameElementsAs(all.subList(i, all.size()));
+        }
+        assertThat(keys(new Compare(Operator.EQ, "city", Instant.parse("2025-03-01T10:00:01Z"))))
+                .containsExactly(all.get(1));
+        List<Sort> ascending = List.of(new Sort("city", false));
+        StateQueryResult first = query(null, ascending, 3, null);
+        assertThat(first.items()).map(StoreGetResult::key).isEqualTo(all.subList(0, 3));
+        assertThat(query(null, ascending, 3, first.token()).items())
+                .map(StoreGetResult::key)
+                .isEqualTo(all.subList(3, 6));
+        assertThat(query(null, List.of(new Sort("city", true)), 2, null).items())
+                .map(StoreGetResult::key)
+                .containsExactly(all.get(6), all.get(5));
     }
 
     private void writePeople() {

@@ -98,14 +98,14 @@ class DaprdConfigurationTests {
 
     @Test
     void responses_are_the_same() throws SQLException {
-        redis.commands().mset(Map.of("plain", "grüße", "three", "a||2||c", "empty", "", "versionOnly", "||1"));
+        redis.commands().mset(Map.of("plain", "grüße", "two", "a||2", "empty", "", "versionOnly", "||1"));
         redis.commands().hset("hash", "field", "value");
         execute(
                 "insert into items values ('a', 'nine', '9', null), ('a', 'ten', '10', '{\"by\": \"ada\"}'), ('b', 'x', 'v1', '{}')");
 
         for (String path : List.of(
                 "redis",
-                "redis?key=three&key=hash&key=missing",
+                "redis?key=two&key=hash&key=missing",
                 "redis?key=empty",
                 "sql",
                 "sql?key=a",

@@ -1,5 +1,6 @@
 package dev.inlay.component.mongodb;
 
+import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.Filters;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.StateError;
@@ -8,13 +9,17 @@ import dev.inlay.state.StateQuery.And;
 import dev.inlay.state.StateQuery.Compare;
 import dev.inlay.state.StateQuery.Filter;
 import dev.inlay.state.StateQuery.In;
+import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
+import dev.inlay.state.internal.QueryTimes;
+import java.util.ArrayList;
 import java.util.List;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonType;
 import org.bson.BsonValue;
+import org.bson.Document;
 import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offset the documents on earlier pages
  */
-record MongoQuery(Bson filter, Bson sort, int offset) {
+record MongoQuery(Bson filter, BsonDocument sort, int offset) {
 
     private static final Bson ALL = Filters.type(StateDocuments.ID, BsonType.STRING);
     private static final Bson NONE = Filters.in(StateDocuments.ID, List.of());
@@ -39,6 +44,58 @@ record MongoQuery(Bson filter, Bson sort, int offset) {
                 StateFilters.alive(filter == null ? ALL : Filters.and(ALL, condition(filter))),
                 sort,
                 offset(query.token()));
+    }
+
+    /**
+     * The query as a pipeline that sorts timestamps by time.
+     *
+     * @param limit 0 for none
+     */
+    List<Bson> sortedByTime(int limit) {
+        Document keys = new Document();
+        BsonDocument order = new BsonDocument();
+        sort.forEach((path, direction) -> {
+            String name = "_sort" + keys.size();
+            keys.append(name, padded(path));
+            order.append(name, direction);
+        });
+        List<Bson> stages = new ArrayList<>(List.of(
+                Aggregates.match(filter),
+                new Document("$addFields", keys),
+                Aggregates.sort(order),
+                Aggregates.skip(offset)));
+        if (limit > 0) {
+            stages.add(Aggregates.limit(limit));
+        }
+        return stages;
+    }
+
+    /** Only the operand's own second needs an expression. The ranges let an index serve the query. */
+    private static Bson timeCondition(Compare compare, String operator, QueryTimes.Bound time) {
+        String path = path(compare.key());
+        boolean isLater = compare.operator() == Operator.GT || compare.operator() == Operator.GTE;
+        return Filters.or(
+                isLater ? Filters.gt(path, time.high()) : Filters.lt(path, time.low()),
+                Filters.and(
+                        Filters.gte(path, time.low()),
+                        Filters.lte(path, time.high()),
+                        Filters.expr(call(operator, padded(path), time.padded()))));
+    }
+
+    /** As {@link QueryTimes#padded}. */
+    private static Document padded(String path) {
+        String field = "$" + path;
+        Document text = call("$cond", call("$eq", call("$type", field), "string"), field, "");
+        Document isTimestamp =
+                new Document("$regexMatch", new Document("input", text).append("regex", QueryTimes.PATTERN));
+        Document fraction =
+                new Document("$rtrim", new Document("input", call("$substrCP", text, 20, 10)).append("chars", "Z"));
+        Document nineDigits = call("$substrCP", call("$concat", fraction, "000000000"), 0, 9);
+        return call("$cond", isTimestamp, call("$concat", call("$substrCP", text, 0, 19), ".", nineDigits, "Z"), field);
+    }
+
+    private static Document call(String operator, Object... arguments) {
+        return new Document(operator, List.of(arguments));
     }
 
     private static int offset(@Nullable String token) {
@@ -62,6 +119,10 @@ record MongoQuery(Bson filter, Bson sort, int offset) {
                         case LT -> "$lt";
                         case LTE -> "$lte";
                     };
+            QueryTimes.Bound time = QueryTimes.bound(compare);
+            if (time != null) {
+                return timeCondition(compare, operator, time);
+            }
             return new BsonDocument(path(compare.key()), new BsonDocument(operator, operand(compare.value())));
         }
         if (filter instanceof In in) {

@@ -29,6 +29,7 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.QueryTimes;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.bson.RawBsonDocument;
 import org.bson.conversions.Bson;
+import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -161,7 +163,7 @@ final class MongoStateStore implements StateStore {
         return collection.find(filter).maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static Mono<List<StoreGetResult>> results(FindPublisher<RawBsonDocument> documents) {
+    private static Mono<List<StoreGetResult>> results(Publisher<RawBsonDocument> documents) {
         return BulkLimits.collectIfResponse(Flux.from(documents).map(MongoStateStore::result), result -> {
             StoredValue stored = result.value();
             return result.key().length() + (stored == null ? 0L : stored.value().bytes().length);
@@ -183,10 +185,17 @@ final class MongoStateStore implements StateStore {
         return connection.call(StateError.QUERY, OPERATION_SIZE, collection -> {
             MongoQuery search = MongoQuery.of(query);
             // One more shows whether there is another page.
+            int fetched = limit > 0 && limit < Integer.MAX_VALUE ? limit + 1 : 0;
             return results(find(collection, search.filter())
                             .sort(search.sort())
                             .skip(search.offset())
-                            .limit(limit > 0 && limit < Integer.MAX_VALUE ? limit + 1 : 0))
+                            .limit(fetched))
+                    .flatMap(items -> QueryTimes.needsTimeOrder(query, items)
+                            ? results(collection
+                                    .aggregate(search.sortedByTime(fetched))
+                                    .allowDiskUse(true)
+                                    .maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS))
+                            : Mono.just(items))
                     .map(items -> limit > 0 && items.size() > limit
                             ? new StateQueryResult(
                                     items.subList(0, limit), Long.toString((long) search.offset() + limit), Map.of())

@@ -4,12 +4,12 @@ import com.mongodb.connection.SslSettings;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -109,6 +109,6 @@ record MongoTls(
     }
 
     private static String read(String file) throws IOException {
-        return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+        return TextFiles.decodeLeniently(Files.readAllBytes(Path.of(file)));
     }
 }

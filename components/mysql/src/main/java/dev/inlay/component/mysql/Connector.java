@@ -2,8 +2,8 @@ package dev.inlay.component.mysql;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.file.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -130,7 +130,7 @@ final class Connector {
     private static String certificates(Path file) {
         String fault;
         try {
-            String pem = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String pem = TextFiles.decodeLeniently(Files.readAllBytes(file));
             if (pem.contains(CERTIFICATE)) {
                 return pem.substring(pem.indexOf(CERTIFICATE));
             }

@@ -130,7 +130,9 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
      */
     @Override
     public Mono<Void> bulk(List<StoreOperation> operations) {
-        if (operations.isEmpty() || operations.stream().anyMatch(PluggableStateStore::hasCondition)) {
+        if (operations.isEmpty()
+                || operations.stream().anyMatch(PluggableStateStore::hasCondition)
+                || repeatsKey(operations)) {
             return StateStore.super.bulk(operations);
         } else if (operations.size() == 1) {
             return apply(operations.get(0));
@@ -146,6 +148,11 @@ final class PluggableStateStore extends PluggableComponent implements StateStore
                     .onErrorResume(StateFailures::isOfAbsentKeys, failure -> Mono.empty());
         }
         return StateStore.super.bulk(operations);
+    }
+
+    /** A component may execute the items of a bulk request in any order. */
+    private static boolean repeatsKey(List<StoreOperation> operations) {
+        return operations.stream().map(StoreOperation::key).distinct().count() < operations.size();
     }
 
     private static boolean hasCondition(StoreOperation operation) {

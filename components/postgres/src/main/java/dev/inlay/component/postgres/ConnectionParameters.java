@@ -2,11 +2,11 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.r2dbc.postgresql.PostgresqlConnectionConfiguration.Builder;
 import io.r2dbc.postgresql.client.SSLMode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -145,7 +145,7 @@ final class ConnectionParameters {
     /** Empty if there is no such file: the driver also looks on the class path, and reports what it cannot find. */
     private static String text(String file) {
         try {
-            return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+            return TextFiles.decodeLeniently(Files.readAllBytes(Path.of(file)));
         } catch (IOException e) {
             return "";
         }

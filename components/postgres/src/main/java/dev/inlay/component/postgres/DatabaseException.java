@@ -28,6 +28,7 @@ public final class DatabaseException extends InlayException implements Permanent
     static final String NO_TABLE = "42P01";
     static final String NO_COLUMN = "42703";
 
+    private static final String WRONG_PASSWORD = "28P01";
     private static final String DEADLOCK = "40P01";
     private static final String CONNECTION_FAILURE = "08006";
 
@@ -113,9 +114,9 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.equals(otherCode);
     }
 
-    /** Another attempt does not help if a right is missing, or if the tables are newer. */
+    /** Another attempt does not help if the password is wrong, if a right is missing, or if the tables are newer. */
     @Override
     public boolean isPermanent() {
-        return has(NO_RIGHT) || getCause() instanceof NewerFormatException;
+        return has(WRONG_PASSWORD) || has(NO_RIGHT) || getCause() instanceof NewerFormatException;
     }
 }

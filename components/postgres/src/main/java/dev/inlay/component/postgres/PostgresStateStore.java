@@ -22,6 +22,7 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.JoinableStore;
+import dev.inlay.state.internal.QueryTimes;
 import dev.inlay.state.internal.SqlTransaction;
 import io.r2dbc.spi.Readable;
 import java.time.Duration;
@@ -227,9 +228,13 @@ final class PostgresStateStore implements StateStore, JoinableStore {
             return StateStore.super.query(query);
         }
         return Mono.defer(() -> {
-            QueryStatement statement = QueryStatement.of(table, query);
+            QueryStatement statement = QueryStatement.of(table, query, false);
             int limit = query.limit();
-            return reported(StateError.QUERY, search(statement.sql()))
+            Mono<List<StoreGetResult>> found = search(statement.sql())
+                    .flatMap(items -> QueryTimes.needsTimeOrder(query, items)
+                            ? search(QueryStatement.of(table, query, true).sql())
+                            : Mono.just(items));
+            return reported(StateError.QUERY, found)
                     .map(items -> limit > 0 && items.size() > limit
                             ? new StateQueryResult(
                                     items.subList(0, limit), Long.toString(statement.offset() + limit), Map.of())

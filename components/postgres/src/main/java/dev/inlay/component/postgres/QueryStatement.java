@@ -9,6 +9,7 @@ import dev.inlay.state.StateQuery.In;
 import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
+import dev.inlay.state.internal.QueryTimes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,13 +23,17 @@ import java.util.stream.Stream;
  */
 record QueryStatement(String sql, long offset) {
 
-    /** @throws StateStoreException if the query is malformed */
-    static QueryStatement of(StateTable table, StateQuery query) {
+    /**
+     * @param byTime whether timestamps are sorted by time, and not as text
+     * @throws StateStoreException if the query is malformed
+     */
+    static QueryStatement of(StateTable table, StateQuery query, boolean byTime) {
         StateLayout layout = table.layout();
         long offset = offset(query);
         Filter filter = query.filter();
         String order = query.sort().stream()
-                .map(sort -> json(sort.key()) + (sort.descending() ? " desc, " : ", "))
+                .map(sort ->
+                        (byTime ? paddedJson(sort.key()) : json(sort.key())) + (sort.descending() ? " desc, " : ", "))
                 .collect(Collectors.joining());
         return new QueryStatement(
                 "select " + layout.content + ", " + layout.isBinary + ", " + layout.etag
@@ -51,7 +56,10 @@ record QueryStatement(String sql, long offset) {
 
     private static String condition(Filter filter) {
         if (filter instanceof Compare compare) {
-            return comparison(compare.operator(), compare.key(), compare.value());
+            QueryTimes.Bound time = QueryTimes.bound(compare);
+            return time == null
+                    ? comparison(compare.operator(), compare.key(), compare.value())
+                    : timeComparison(compare.operator(), compare.key(), time);
         }
         if (filter instanceof In in) {
             return joined(in.values().stream().map(value -> comparison(Operator.EQ, in.key(), value)), " or ", "false");
@@ -68,15 +76,7 @@ record QueryStatement(String sql, long offset) {
 
     /** Dapr compares everything as text, so that 9 is greater than 10. Numbers are compared as numbers here. */
     private static String comparison(Operator operator, String key, Object value) {
-        String sign =
-                switch (operator) {
-                    case EQ -> " = ";
-                    case NEQ -> " <> ";
-                    case GT -> " > ";
-                    case GTE -> " >= ";
-                    case LT -> " < ";
-                    case LTE -> " <= ";
-                };
+        String sign = sign(operator);
         String operand = literal(String.valueOf(value));
         String asText = text(key) + sign + operand;
         if (!(value instanceof Number)) {
@@ -84,6 +84,39 @@ record QueryStatement(String sql, long offset) {
         }
         return "case when jsonb_typeof(" + json(key) + ") = 'number' then " + json(key) + sign + operand
                 + "::jsonb else " + (operator == Operator.EQ || operator == Operator.NEQ ? asText : "false") + " end";
+    }
+
+    /** The first condition follows from the second one, and lets an index on the text serve the query. */
+    private static String timeComparison(Operator operator, String key, QueryTimes.Bound time) {
+        String range = operator == Operator.GT || operator == Operator.GTE
+                ? " >= " + literal(time.low())
+                : " <= " + literal(time.high());
+        return "(" + text(key) + range + " and case when " + isTimestamp(key) + " then " + padded(key) + " else "
+                + text(key) + " end" + sign(operator) + literal(time.padded()) + ")";
+    }
+
+    private static String paddedJson(String key) {
+        return "case when " + isTimestamp(key) + " then to_jsonb(" + padded(key) + ") else " + json(key) + " end";
+    }
+
+    private static String isTimestamp(String key) {
+        return "(" + text(key) + ") ~ " + literal(QueryTimes.PATTERN);
+    }
+
+    /** As {@link QueryTimes#padded}, for a key that has a timestamp. */
+    private static String padded(String key) {
+        return "left(" + text(key) + ", 19) || '.' || rpad(rtrim(substr(" + text(key) + ", 21), 'Z'), 9, '0') || 'Z'";
+    }
+
+    private static String sign(Operator operator) {
+        return switch (operator) {
+            case EQ -> " = ";
+            case NEQ -> " <> ";
+            case GT -> " > ";
+            case GTE -> " >= ";
+            case LT -> " < ";
+            case LTE -> " <= ";
+        };
     }
 
     private static String json(String key) {

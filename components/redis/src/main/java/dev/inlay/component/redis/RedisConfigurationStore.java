@@ -8,20 +8,28 @@ import dev.inlay.configuration.internal.Items;
 import dev.inlay.error.ErrorMessages;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.ScanArgs;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Configuration in Redis. Each string of the database is an item: {@code value} or {@code value||version}. */
 final class RedisConfigurationStore implements ConfigurationStore {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RedisConfigurationStore.class);
     private static final int PAGE = 200;
+    private static final String SEPARATOR = "||";
 
     private final ComponentLink link;
     private final KeyspaceEvents events;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     RedisConfigurationStore(ComponentContext context, ApplicationRedis application, Duration pollInterval) {
         this.link = new ComponentLink(context, application);
@@ -46,17 +54,40 @@ final class RedisConfigurationStore implements ConfigurationStore {
                 .buffer(PAGE)
                 // MGET has no value for a key of another type.
                 .concatMap(page -> open.call(commands -> commands.mget(page.toArray(String[]::new))), 0)
-                .collect(Items::new, (items, page) -> page.forEach(stored -> add(stored, items)))
+                .collect(Items::new, (items, page) -> page.forEach(stored -> add(stored, !keys.isEmpty(), items)))
                 .map(Items::asMap));
     }
 
-    /** As in Dapr, an empty value is no item, and what follows a second separator is dropped. */
-    private static void add(KeyValue<String, byte[]> stored, Items items) {
+    /** As in Dapr, an empty value is no item, but the version follows the last separator: Dapr cuts a value that contains one. */
+    private void add(KeyValue<String, byte[]> stored, boolean isNamed, Items items) {
         if (stored.hasValue()) {
-            String[] parts = new String(stored.getValue(), StandardCharsets.UTF_8).split("\\|\\|", 3);
-            if (!parts[0].isEmpty()) {
-                items.put(stored.getKey(), new ConfigurationItem(parts[0], parts.length > 1 ? parts[1] : "", Map.of()));
+            String text = text(stored, isNamed);
+            int separator = text.lastIndexOf(SEPARATOR);
+            String value = separator < 0 ? text : text.substring(0, separator);
+            String version = separator < 0 ? "" : text.substring(separator + SEPARATOR.length());
+            if (!value.isEmpty()) {
+                items.put(stored.getKey(), new ConfigurationItem(value, version, Map.of()));
             }
+        }
+    }
+
+    /** Binary data of others in the database must not fail a read of all keys, so there such a value counts as empty. */
+    private String text(KeyValue<String, byte[]> stored, boolean isNamed) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(stored.getValue()))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            String reason = "the value of the key '" + stored.getKey()
+                    + "' is not text in UTF-8 (cure: write it in UTF-8, or binary data as base64)";
+            if (isNamed) {
+                throw new IllegalStateException(reason);
+            }
+            if (!hasWarned.getAndSet(true)) {
+                LOG.warn("Reads of all configuration items at {} leave out values such as this: {}", address(), reason);
+            }
+            return "";
         }
     }
 

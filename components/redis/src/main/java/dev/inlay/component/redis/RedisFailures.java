@@ -45,6 +45,8 @@ final class RedisFailures {
     /** The first words of Lettuce's message for a command that it did not send. */
     private static final String NOT_CONNECTED = "Currently not connected";
 
+    private static final String WRONG_LOGIN = "wrong user name or password";
+
     private final String component;
     private final String address;
 
@@ -96,11 +98,12 @@ final class RedisFailures {
     }
 
     /** The connection could not be established. */
-    StateStoreUnavailableException notConnected(Throwable error) {
-        return new StateStoreUnavailableException(
-                CommonError.INTERNAL,
-                "redis store: error connecting to redis at " + address + ": " + cause(error),
-                error);
+    StateStoreException notConnected(Throwable error) {
+        String cause = cause(error);
+        String message = "redis store: error connecting to redis at " + address + ": " + cause;
+        return cause.equals(WRONG_LOGIN)
+                ? new LoginRefusedException(message, error)
+                : new StateStoreUnavailableException(CommonError.INTERNAL, message, error);
     }
 
     /** The component has no connection, because it is not initialised or is closed. */
@@ -186,7 +189,7 @@ final class RedisFailures {
             } else if (each instanceof RedisCommandTimeoutException) {
                 return "no reply within the read timeout";
             } else if (text.startsWith("WRONGPASS") || text.contains("invalid password")) {
-                return "wrong user name or password";
+                return WRONG_LOGIN;
             } else if (isFromReplica(each)) {
                 return "the server is a replica: " + reply(each);
             } else if (text.startsWith("NOAUTH")) {

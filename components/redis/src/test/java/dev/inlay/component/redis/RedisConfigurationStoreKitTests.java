@@ -135,12 +135,34 @@ class RedisConfigurationStoreKitTests extends ConfigurationStoreKit {
 
     @Test
     void valuesAreReadAsDaprReadsThem() {
-        primary.commands().mset(Map.of("three", "a||2||c", "empty", "", "versionOnly", "||1", "bar", "a|b"));
+        primary.commands().mset(Map.of("two", "a||2", "empty", "", "versionOnly", "||1", "bar", "a|b"));
         primary.commands().hset("hash", "field", "value");
 
-        assertThat(result(component().get(Set.of("three", "empty", "versionOnly", "bar", "hash"), Map.of())))
+        assertThat(result(component().get(Set.of("two", "empty", "versionOnly", "bar", "hash"), Map.of())))
                 .isEqualTo(
-                        Map.of("three", new ConfigurationItem("a", "2", Map.of()), "bar", ConfigurationItem.of("a|b")));
+                        Map.of("two", new ConfigurationItem("a", "2", Map.of()), "bar", ConfigurationItem.of("a|b")));
+    }
+
+    @Test
+    void aValueThatIsNotUtf8IsRefusedByNameAndLeftOutOfAllItems() {
+        primary.commands().mset(Map.of("latin1", "caf", "utf8", "caf\u00e9 \ufffd"));
+        // Appends the byte 0x80.
+        primary.commands().setbit("latin1", 24, 1);
+
+        assertThat(failureOf(component().get(Set.of("latin1"), Map.of())))
+                .hasMessageContaining("'latin1' is not text in UTF-8");
+        assertThat(result(component().get(Set.of(), Map.of())))
+                .doesNotContainKey("latin1")
+                .containsEntry("utf8", ConfigurationItem.of("caf\u00e9 \ufffd"));
+    }
+
+    @Test
+    void aValueMayContainTheSeparator() {
+        primary.commands().mset(Map.of("rule", "large || member||3", "unversioned", "a || b||"));
+
+        assertThat(result(component().get(Set.of("rule", "unversioned"), Map.of())))
+                .containsEntry("rule", new ConfigurationItem("large || member", "3", Map.of()))
+                .containsEntry("unversioned", ConfigurationItem.of("a || b"));
     }
 
     @Test

@@ -64,7 +64,9 @@ class RedisConnectionTests {
     void a_wrong_password_is_told_and_not_shown() throws IOException {
         try (TestRedis redis = TestRedis.startWithStores("requirepass " + PASSWORD)) {
             Throwable wrong = initFailure(Map.of("redisHost", redis.address(), "redisPassword", "wr0ng-one"));
-            assertThat(wrong).hasMessageEndingWith(redis.address() + ": wrong user name or password");
+            assertThat(wrong)
+                    .isInstanceOf(LoginRefusedException.class)
+                    .hasMessageEndingWith(redis.address() + ": wrong user name or password");
             assertThat(Throwables.getStackTrace(wrong)).doesNotContain("wr0ng-one");
             assertThat(initFailure(Map.of("redisHost", redis.address())))
                     .hasMessageEndingWith(": a password is required");

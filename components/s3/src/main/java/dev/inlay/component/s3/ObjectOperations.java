@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
+import dev.inlay.binding.internal.ExactData;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.memory.BulkLimits;
@@ -85,8 +86,12 @@ final class ObjectOperations {
         if (!settings.text("filePath").isEmpty()) {
             return uploads.file(request, key, contentType, () -> Path.of(settings.text("filePath")));
         }
-        byte[] data = Arrays.equals(request.data(), JSON_NULL) ? new byte[0] : QuotedText.unquote(request.data());
-        return uploads.data(request, key, contentType, data);
+        return ExactData.ask(isExact ->
+                uploads.data(request, key, contentType, isExact ? request.data() : unquoted(request.data())));
+    }
+
+    private static byte[] unquoted(byte[] data) {
+        return Arrays.equals(data, JSON_NULL) ? new byte[0] : QuotedText.unquote(data);
     }
 
     private Mono<byte[]> get(BindingRequest request, String key) {

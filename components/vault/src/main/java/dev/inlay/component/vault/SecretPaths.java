@@ -51,6 +51,11 @@ record SecretPaths(String engine, String prefix) {
         return version.isEmpty() ? "0" : version;
     }
 
+    /** Describes the engine to every token that has a permission in it. Vault's own command line asks there, too. */
+    String mount() {
+        return "sys/internal/ui/mounts/" + engine;
+    }
+
     String secret(String name, String version) {
         return engine + "/data/" + prefix + checked(name) + "?version=" + version;
     }

@@ -1,6 +1,8 @@
 package dev.inlay.component.vault;
 
 import dev.inlay.codec.JsonText;
+import dev.inlay.error.CommonError;
+import dev.inlay.error.InlayException;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.secret.SecretStore;
 import java.util.LinkedHashMap;
@@ -18,6 +20,9 @@ final class VaultSecretStore implements SecretStore {
     private final VaultClient vault;
     private final SecretPaths paths;
     private final boolean isText;
+
+    /** An engine never goes back to version 1, so one answer is enough. */
+    private volatile boolean isVersion2;
 
     /** @param isText whether a secret is one entry with all its JSON */
     VaultSecretStore(VaultClient vault, SecretPaths paths, boolean isText) {
@@ -43,7 +48,7 @@ final class VaultSecretStore implements SecretStore {
 
     private Mono<Map<String, String>> read(String name, String version) {
         String path = paths.secret(name, version);
-        return vault.get(path).filter(reply -> !reply.isAbsent()).map(reply -> {
+        return find(path).map(reply -> {
             byte[] data = reply.status() == 200 ? reply.json("data", "data") : null;
             if (data == null || data[0] != '{') {
                 throw vault.unexpected(path, reply);
@@ -83,8 +88,7 @@ final class VaultSecretStore implements SecretStore {
 
     private Flux<String> list(String folder) {
         String path = paths.list(folder);
-        return vault.get(path)
-                .filter(reply -> !reply.isAbsent())
+        return find(path)
                 .flatMapIterable(reply -> {
                     List<String> keys = reply.status() == 200 ? reply.texts("data", "keys") : null;
                     if (keys == null) {
@@ -93,6 +97,35 @@ final class VaultSecretStore implements SecretStore {
                     return keys;
                 })
                 .map(key -> folder + key);
+    }
+
+    /** The reply; empty if there is no such secret or folder. */
+    private Mono<VaultReply> find(String path) {
+        return vault.get(path)
+                .flatMap(
+                        reply -> reply.isAbsent() ? refuseVersion1().then(Mono.<VaultReply>empty()) : Mono.just(reply));
+    }
+
+    /** An engine of version 1 answers all paths of version 2 as if the secret were missing. */
+    private Mono<Void> refuseVersion1() {
+        if (isVersion2) {
+            return Mono.empty();
+        }
+        return vault.get(paths.mount()).flatMap(mount -> {
+            byte[] type = mount.json("data", "type");
+            byte[] version = mount.json("data", "options", "version");
+            if (version != null && VaultReply.text(version).equals("2")) {
+                isVersion2 = true;
+            } else if (type != null && List.of("kv", "generic").contains(VaultReply.text(type))) {
+                return Mono.error(new InlayException(
+                        CommonError.INTERNAL,
+                        "the key/value engine '" + paths.engine() + "' of Vault at " + address()
+                                + " has version 1 (expected: version 2; cure: name another engine in enginePath, or run"
+                                + " 'vault kv enable-versioning " + paths.engine()
+                                + "', which changes the paths for all clients and policies of the engine)"));
+            }
+            return Mono.<Void>empty();
+        });
     }
 
     private static boolean isFolder(String name) {

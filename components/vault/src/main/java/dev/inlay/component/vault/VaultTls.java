@@ -5,12 +5,12 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +119,7 @@ final class VaultTls {
         List<X509Certificate> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                found.addAll(Pem.certificates(Files.readString(file, StandardCharsets.ISO_8859_1)));
+                found.addAll(Pem.certificates(TextFiles.decodeLeniently(Files.readAllBytes(file))));
             }
         }
         return found;

@@ -49,7 +49,8 @@ record Problem(String title, String text, String link) {
                     problems.add(new Problem(
                             app + " does not answer",
                             "Nothing answers on port " + state.instance().httpPort()
-                                    + ". The application hangs, or has no API: see inlay.api.enabled.",
+                                    + ". Its log says whether the application is still starting. If it has started, it is"
+                                    + " blocked or has no API: see inlay.api.enabled.",
                             Links.to("/logs", "app", app)));
                 }
             }

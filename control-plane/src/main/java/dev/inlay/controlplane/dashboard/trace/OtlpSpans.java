@@ -71,7 +71,7 @@ final class OtlpSpans {
                 span.getName(),
                 start,
                 Math.max(0, span.getEndTimeUnixNano() / NANOS_PER_MICRO - start),
-                span.getStatus().getCode() == ERROR_STATUS,
+                span.getStatus().getCode() == ERROR_STATUS || Span.hasServerError(attributes),
                 attributes);
     }
 

@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.dashboard.trace;
 
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,12 @@ public record Span(
 
     private static final int OBJECTS = 400;
     private static final int ATTRIBUTE = 130;
+
+    /** Whether the attributes name an HTTP status of 5xx. Spring marks such a span as an error only if it has seen an exception. */
+    static boolean hasServerError(Map<String, String> attributes) {
+        return Stream.of("http.response.status_code", "http.status_code", "status")
+                .anyMatch(name -> attributes.getOrDefault(name, "").matches("5\\d\\d"));
+    }
 
     /** About how many bytes of memory the span takes. */
     int size() {

@@ -80,7 +80,7 @@ final class ZipkinSpans {
                 name,
                 span.timestampAsLong(),
                 span.durationAsLong(),
-                span.tags().containsKey("error"),
+                span.tags().containsKey("error") || Span.hasServerError(span.tags()),
                 span.tags());
     }
 

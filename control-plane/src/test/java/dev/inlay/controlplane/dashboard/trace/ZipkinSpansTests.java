@@ -56,6 +56,16 @@ class ZipkinSpansTests {
         assertThat(spans.get(1).kind()).isEqualTo(Span.Kind.INTERNAL);
     }
 
+    @Test
+    void aServerErrorIsAFailureWithoutTheErrorTag() throws IOException {
+        List<Span> spans = read("""
+                [{"traceId":"a","id":"1","tags":{"status":"500"}},
+                 {"traceId":"a","id":"2","tags":{"http.status_code":"503"}},
+                 {"traceId":"a","id":"3","tags":{"status":"404"}}]""");
+
+        assertThat(spans).extracting(Span::isFailed).containsExactly(true, true, false);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

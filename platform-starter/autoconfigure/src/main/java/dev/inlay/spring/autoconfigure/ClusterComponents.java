@@ -7,7 +7,6 @@ import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import dev.inlay.spring.health.ComponentHealthCheck;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,9 +16,6 @@ import java.util.TreeMap;
 record ClusterComponents(Store store, InlayProperties properties) {
 
     private static final ResourceSource SOURCE = ResourceSource.of("inlay.cluster.store");
-
-    /** Instances that start together wait for the one that creates the tables. */
-    private static final Duration INIT_TIMEOUT = Duration.ofSeconds(30);
 
     /** The value of the property, and the last part of each type. */
     String database() {
@@ -72,6 +68,6 @@ record ClusterComponents(Store store, InlayProperties properties) {
 
     private ComponentManifest manifest(String name, String category, String version, Map<String, String> metadata) {
         return ComponentManifest.of(name, category + "." + database(), version, metadata, SOURCE)
-                .withInitTimeout(INIT_TIMEOUT);
+                .withInitTimeout(properties.cluster().initTimeout());
     }
 }

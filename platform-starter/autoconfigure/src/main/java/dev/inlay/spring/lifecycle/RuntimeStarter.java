@@ -2,6 +2,8 @@ package dev.inlay.spring.lifecycle;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.component.ComponentInitException;
+import dev.inlay.component.ComponentStatus;
 import dev.inlay.time.TimeSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +22,7 @@ public final class RuntimeStarter implements BeanPostProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(RuntimeStarter.class);
 
     private final Map<InlayRuntime, Mono<Void>> starts = new ConcurrentHashMap<>();
+    private final Map<InlayRuntime, Mono<Void>> secondStarts = new ConcurrentHashMap<>();
     private final TimeSource time = TimeSource.system();
 
     @Override
@@ -30,9 +33,22 @@ public final class RuntimeStarter implements BeanPostProcessor {
         return bean;
     }
 
-    /** Starts the runtime once. Each call returns the result of that start. */
+    /**
+     * Starts the runtime once. Each call returns the result of that start, unless the component that failed it has become ready
+     * while other beans were created: then the start is repeated.
+     */
     Mono<Void> start(InlayRuntime runtime) {
-        return starts.computeIfAbsent(runtime, this::startAndCache);
+        return starts.computeIfAbsent(runtime, this::startAndCache)
+                .onErrorResume(
+                        error -> hasRecovered(runtime, error),
+                        error -> secondStarts.computeIfAbsent(runtime, this::startAndCache));
+    }
+
+    private static boolean hasRecovered(InlayRuntime runtime, Throwable error) {
+        return error instanceof ComponentInitException failure
+                && runtime.components().stream()
+                        .anyMatch(status -> status.state() == ComponentStatus.State.READY
+                                && status.displayName().equals(failure.displayName()));
     }
 
     private Mono<Void> startAndCache(InlayRuntime runtime) {

@@ -146,6 +146,14 @@ public final class Outbox implements DatabaseService {
         return groups(true).mapToLong(OutboxTable.Group::events).sum();
     }
 
+    /** Whether the primary database has no usable table, so that every publish in one of its transactions fails. */
+    public boolean isTableMissing() {
+        return relays.stream()
+                .anyMatch(relay -> relay.isTableMissing()
+                        && relay.database().isPrimary()
+                        && !relay.database().isOutboxOptional());
+    }
+
     private Stream<OutboxTable.Group> groups(boolean rejected) {
         return relays.stream()
                 .flatMap(relay -> relay.groups().stream())

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
+import dev.inlay.spring.health.ComponentHealth;
+import dev.inlay.spring.health.ComponentHealthCheck;
+import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.spring.outbox.JpaShop.Orders;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -183,6 +188,16 @@ class JpaOutboxTests {
                 .withMessageContaining("inlay_outbox")
                 .withMessageContaining("inlay.outbox.create-tables")
                 .withMessageContaining("CREATE TABLE inlay_outbox (");
+        ComponentHealth health = new ComponentHealthCheck(
+                        shop.getBean(InlayRuntime.class),
+                        Duration.ofMinutes(1),
+                        TimeSource.system(),
+                        shop.getBean(OutboxLifecycle.class)::outbox)
+                .check("outbox")
+                .blockOptional()
+                .orElseThrow();
+        assertThat(health.status()).isEqualTo("UNKNOWN");
+        assertThat(health.details()).containsKey("problem");
     }
 
     @Test

@@ -185,6 +185,17 @@ class VaultSecretStoreTests extends SecretStoreKit {
     }
 
     @Test
+    void anEngineOfVersion1IsNamedAndDoesNotSeemEmpty() {
+        vault.post("sys/mounts/old", Map.of("type", "kv"));
+        vault.post("old/dapr/password", PASSWORD);
+        String token = vault.token("old", "path \"old/*\" { capabilities = [\"read\", \"list\"] }");
+        SecretStore store = open(withoutToken().with("vaultToken", token).with("enginePath", "old"));
+
+        assertThat(failureOf(store.get("password", Map.of()))).hasMessageContainingAll("'old'", "has version 1");
+        assertThat(failureOf(store.getAll(Map.of()))).hasMessageContaining("has version 1");
+    }
+
+    @Test
     void aTokenThatAnAgentReplacesIsUsedAtOnce(@TempDir Path folder) throws IOException {
         String policy = "path \"secret/data/dapr/password\" { capabilities = [\"read\"] }";
         String first = vault.token("reader", policy);

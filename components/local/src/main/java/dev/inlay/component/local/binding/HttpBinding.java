@@ -29,9 +29,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import reactor.netty.ByteBufFlux;
 import reactor.netty.http.client.HttpClient;
 
 /** Sends each request to one HTTP server, with the operation as its method. */
@@ -119,7 +119,7 @@ final class HttpBinding implements OutputBinding {
             String location = response.metadata().get("Location");
             HttpTarget next = location != null && REDIRECTS.contains(status) ? target.redirect(location) : null;
             if (next == null) {
-                return Mono.just(response);
+                return decoded(request, response);
             }
             if (redirects == MAX_REDIRECTS) {
                 return Mono.error(BindingException.failed("stopped after 10 redirects", response.metadata()));
@@ -139,7 +139,7 @@ final class HttpBinding implements OutputBinding {
         return sender.send(hasBody ? Mono.fromSupplier(() -> Unpooled.wrappedBuffer(request.data())) : Mono.empty())
                 .response((response, body) -> {
                     Map<String, String> metadata = HttpMetadata.of(response);
-                    return read(body, metadata).map(data -> new BindingResponse(data, metadata));
+                    return read(body.asByteArray(), metadata).map(data -> new BindingResponse(data, metadata));
                 })
                 .single()
                 .onErrorMap(
@@ -147,10 +147,17 @@ final class HttpBinding implements OutputBinding {
                         error -> new IOException(method + " " + address() + ": " + ClientTls.reason(error), error));
     }
 
-    private Mono<byte[]> read(ByteBufFlux body, Map<String, String> metadata) {
+    private Mono<BindingResponse> decoded(BindingRequest request, BindingResponse response) {
+        return GzipContent.needsDecoding(request, response)
+                ? read(GzipContent.decode(response), response.metadata())
+                        .map(content -> new BindingResponse(content, GzipContent.metadata(response)))
+                : Mono.just(response);
+    }
+
+    private Mono<byte[]> read(Flux<byte[]> body, Map<String, String> metadata) {
         AtomicLong size = new AtomicLong();
         return BulkLimits.collectBytes(
-                body.asByteArray().map(ByteBuffer::wrap).doOnNext(piece -> {
+                body.map(ByteBuffer::wrap).doOnNext(piece -> {
                     if (size.addAndGet(piece.remaining()) > settings.maxResponseBytes) {
                         throw BindingException.failed(
                                 "the response has more than " + settings.maxResponseBytes

@@ -5,6 +5,7 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.ExactData;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
@@ -100,7 +101,11 @@ final class LocalStorageBinding implements OutputBinding {
         int size = request.data().length;
         return switch (request.operation()) {
             case "create" ->
-                blocking(size, () -> create(name.isEmpty() ? UUID.randomUUID().toString() : name, request.data()));
+                ExactData.ask(isExact -> blocking(
+                        size,
+                        () -> create(
+                                name.isEmpty() ? UUID.randomUUID().toString() : name,
+                                isExact ? request.data() : decoded(request.data()))));
             case "get" -> blocking(size, () -> new BindingResponse(ConfinedFolder.read(file(name)), Map.of()));
             case "list" -> blocking(size, () -> list(resolve(name)));
             case "delete" -> blocking(size, () -> delete(name)).then(Mono.empty());
@@ -108,10 +113,14 @@ final class LocalStorageBinding implements OutputBinding {
         };
     }
 
-    private BindingResponse create(String name, byte[] data) throws IOException {
-        Path file = file(name);
+    private static byte[] decoded(byte[] data) {
         byte[] text = QuotedText.unquote(data);
-        folder().write(file, Objects.requireNonNullElse(PaddedBase64.decode(text), text));
+        return Objects.requireNonNullElse(PaddedBase64.decode(text), text);
+    }
+
+    private BindingResponse create(String name, byte[] content) throws IOException {
+        Path file = file(name);
+        folder().write(file, content);
         return json(Map.of("fileName", folder().root().relativize(file).toString()));
     }
 

@@ -8,9 +8,10 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.file.TextFiles;
 import dev.inlay.secret.SecretStore;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class FileSecretStore implements SecretStore {
     private Map<String, Map<String, String>> read() {
         byte[] content;
         try {
-            content = Files.readAllBytes(file);
+            content = TextFiles.read(file).getBytes(StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
             throw failure("does not exist (expected: a JSON file; relative paths start at the working directory)");
         } catch (IOException e) {

@@ -12,6 +12,7 @@ import dev.inlay.state.StateQuery.Sort;
 import dev.inlay.state.StateQueryResult;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.QueryTimes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,7 +118,7 @@ final class MemoryQuery {
         }
         if (filter instanceof In in) {
             Object actual = at(document, in.key());
-            return in.values().stream().anyMatch(value -> same(actual, value));
+            return in.values().stream().anyMatch(value -> same(actual, QueryTimes.operand(value)));
         }
         if (filter instanceof And and) {
             return and.filters().stream().allMatch(part -> matches(part, document));
@@ -126,7 +127,7 @@ final class MemoryQuery {
     }
 
     private static boolean holds(Compare condition, @Nullable Object actual) {
-        Object expected = condition.value();
+        Object expected = QueryTimes.operand(condition.value());
         return switch (condition.operator()) {
             case EQ -> same(actual, expected);
             case NEQ -> !same(actual, expected);
@@ -152,7 +153,9 @@ final class MemoryQuery {
         if (a instanceof Number && b instanceof Number) {
             return new BigDecimal(a.toString()).compareTo(new BigDecimal(b.toString()));
         }
-        return a instanceof String left && b instanceof String right ? Integer.valueOf(left.compareTo(right)) : null;
+        return a instanceof String left && b instanceof String right
+                ? Integer.valueOf(QueryTimes.padded(left).compareTo(QueryTimes.padded(right)))
+                : null;
     }
 
     /** The value at a path of field names with dots in between; null if there is none. */

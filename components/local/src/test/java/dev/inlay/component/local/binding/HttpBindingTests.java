@@ -23,6 +23,8 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +54,7 @@ class HttpBindingTests extends OutputBindingKit {
 
     private record Received(String line, HttpHeaders headers, byte[] body) {}
 
-    /** Responds as the headers {@code X-Status}, {@code X-Location} and {@code X-Hang} of a request ask for. */
+    /** Responds as the headers {@code X-Status}, {@code X-Location}, {@code X-Encoding} and {@code X-Hang} of a request ask for. */
     private DisposableServer serve(HttpServer base) {
         return base.host("127.0.0.1")
                 .handle((request, response) -> request.receive()
@@ -66,6 +69,11 @@ class HttpBindingTests extends OutputBindingKit {
                             received.add(new Received(request.method() + " " + request.uri(), headers, body));
                             if (headers.contains("X-Hang")) {
                                 return Mono.never();
+                            }
+                            if (headers.contains("X-Encoding")) {
+                                return response.header("content-encoding", headers.get("X-Encoding"))
+                                        .sendByteArray(Mono.just(body))
+                                        .then();
                             }
                             if (!request.uri().endsWith("/moved")) {
                                 response.status(headers.getInt("X-Status", 200))
@@ -305,5 +313,33 @@ class HttpBindingTests extends OutputBindingKit {
         assertThatThrownBy(() -> manifest().with("url", url).create(OutputBinding.class))
                 .isInstanceOf(InvalidComponentException.class)
                 .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void gzip_is_decoded_up_to_the_limit_unless_the_caller_names_encodings() throws IOException {
+        OutputBinding binding = open(manifest().with("maxResponseBodySize", "100000"));
+        Map<String, String> echo = Map.of("X-Encoding", "gzip");
+        byte[] compressed = gzip(new byte[100_000]);
+
+        BindingResponse response = result(binding.invoke(new BindingRequest("post", compressed, echo)));
+
+        assertThat(response.data()).isEqualTo(new byte[100_000]);
+        assertThat(response.metadata()).doesNotContainKeys("Content-Encoding", "Content-Length");
+        assertThat(failureOf(binding.invoke(new BindingRequest("post", gzip(new byte[100_001]), echo))))
+                .hasMessageContaining("maxResponseBodySize");
+        assertThat(failureOf(binding.invoke(new BindingRequest("post", new byte[] {1}, echo))))
+                .hasMessageContaining("not valid gzip");
+        Map<String, String> accepting = Map.of("X-Encoding", "gzip", "Accept-Encoding", "gzip");
+        assertThat(result(binding.invoke(new BindingRequest("post", compressed, accepting)))
+                        .data())
+                .isEqualTo(compressed);
+    }
+
+    private static byte[] gzip(byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+            gzip.write(content);
+        }
+        return bytes.toByteArray();
     }
 }

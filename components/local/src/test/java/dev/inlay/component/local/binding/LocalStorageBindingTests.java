@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.ExactData;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.testkit.binding.OutputBindingKit;
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -154,5 +156,14 @@ class LocalStorageBindingTests extends OutputBindingKit {
         assertThat(failureOf(at(Files.createFile(outside.resolve("file"))).init()))
                 .isInstanceOf(InvalidComponentException.class)
                 .hasMessageContaining("not a directory");
+    }
+
+    @Test
+    void exact_data_are_neither_unquoted_nor_taken_for_base64() throws IOException {
+        for (String content : List.of("20250301\n", "1234", "true", "\"quoted\"")) {
+            Calls.await(ExactData.mark(binding().invoke(request("create", "exact", content))));
+
+            assertThat(Files.readString(root().resolve("exact"))).isEqualTo(content);
+        }
     }
 }

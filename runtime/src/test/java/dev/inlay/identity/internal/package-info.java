@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.identity.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -94,7 +94,7 @@ class RuntimeReloadTests implements ReloadListener, ComponentFactory {
         if (runtime != null) {
             runtime.stop().block(LIMIT);
         }
-        servers.forEach(DisposableServer::disposeNow);
+        servers.forEach(started -> started.disposeNow(Duration.ofMinutes(1)));
     }
 
     @Test

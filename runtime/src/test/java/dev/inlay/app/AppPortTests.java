@@ -90,7 +90,7 @@ class AppPortTests {
                     .verify(LIMIT);
         } finally {
             if (server[0] != null) {
-                server[0].disposeNow();
+                server[0].disposeNow(Duration.ofMinutes(1));
             }
         }
     }
@@ -109,7 +109,7 @@ class AppPortTests {
                     .expectComplete()
                     .verify(LIMIT);
         } finally {
-            server.disposeNow();
+            server.disposeNow(Duration.ofMinutes(1));
         }
     }
 
@@ -139,7 +139,7 @@ class AppPortTests {
             assertThat(found).isFalse();
         } finally {
             waiting.dispose();
-            server.disposeNow();
+            server.disposeNow(Duration.ofMinutes(1));
         }
     }
 }

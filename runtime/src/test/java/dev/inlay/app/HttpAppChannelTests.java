@@ -57,7 +57,7 @@ class HttpAppChannelTests {
             connection.close().block(LIMIT);
         }
         if (server != null) {
-            server.disposeNow(Duration.ofSeconds(5));
+            server.disposeNow(Duration.ofMinutes(1));
         }
     }
 

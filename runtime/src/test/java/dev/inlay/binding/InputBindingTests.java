@@ -81,7 +81,7 @@ class InputBindingTests extends BindingFixture {
                                         .sendString(Mono.just("done"))
                                         .then()))
                 .bindNow();
-        closers.add(server::disposeNow);
+        closers.add(() -> server.disposeNow(Duration.ofMinutes(1)));
         serve(runtime, server.port(), AppOptions.Protocol.HTTP);
     }
 

@@ -113,7 +113,7 @@ final class CountingApplications implements AutoCloseable {
 
     @Override
     public void close() {
-        http.disposeNow(Duration.ofSeconds(5));
+        http.disposeNow(Duration.ofMinutes(1));
         grpc.shutdownNow();
     }
 }

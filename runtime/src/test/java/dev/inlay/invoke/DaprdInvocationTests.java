@@ -87,7 +87,7 @@ class DaprdInvocationTests {
             }
         }
         if (application != null) {
-            application.disposeNow();
+            application.disposeNow(Duration.ofMinutes(1));
         }
     }
 

@@ -26,6 +26,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -57,7 +58,7 @@ class HttpEndpointTests {
     @AfterEach
     void closeAll() {
         fixture.close();
-        servers.forEach(DisposableServer::disposeNow);
+        servers.forEach(started -> started.disposeNow(Duration.ofMinutes(1)));
     }
 
     @Test
@@ -151,7 +152,7 @@ class HttpEndpointTests {
     @Test
     void theErrorContainsAnUnreachableUrlAndTheReason() {
         int port = echo();
-        servers.pop().disposeNow();
+        servers.pop().disposeNow(Duration.ofMinutes(1));
         use("""
                 metadata: {name: dead}
                 spec: {baseUrl: "http://127.0.0.1:%d"}

@@ -115,6 +115,6 @@ final class ActorSidecar implements AutoCloseable {
     public void close() {
         channel.shutdownNow();
         sidecar.stop().block(LIMIT);
-        application.disposeNow();
+        application.disposeNow(Duration.ofMinutes(1));
     }
 }

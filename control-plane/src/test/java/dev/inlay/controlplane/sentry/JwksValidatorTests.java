@@ -220,7 +220,7 @@ class JwksValidatorTests {
                     .doesNotThrowAnyException();
             assertThat(fetched).hasValue(2);
         } finally {
-            server.disposeNow();
+            server.disposeNow(Duration.ofMinutes(1));
             clock.dispose();
         }
     }

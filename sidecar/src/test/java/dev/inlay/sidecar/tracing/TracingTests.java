@@ -48,7 +48,7 @@ class TracingTests {
 
     @AfterEach
     void close() {
-        collector.disposeNow();
+        collector.disposeNow(Duration.ofMinutes(1));
     }
 
     @Test

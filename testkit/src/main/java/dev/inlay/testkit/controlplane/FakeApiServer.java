@@ -3,6 +3,7 @@ package dev.inlay.testkit.controlplane;
 import dev.inlay.annotation.InternalApi;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -116,6 +117,6 @@ public final class FakeApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 }

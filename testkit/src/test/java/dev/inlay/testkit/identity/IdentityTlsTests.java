@@ -192,7 +192,7 @@ class IdentityTlsTests {
                     .block(Duration.ofSeconds(20));
             assertThat(response).isEqualTo("here");
         } finally {
-            server.disposeNow();
+            server.disposeNow(Duration.ofMinutes(1));
         }
     }
 }

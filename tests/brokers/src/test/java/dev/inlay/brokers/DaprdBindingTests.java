@@ -14,6 +14,7 @@ import dev.inlay.testkit.kafka.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -99,7 +100,7 @@ class DaprdBindingTests {
                 eventually(() -> assertThat(received).contains("2 bob"));
             }
         } finally {
-            application.disposeNow();
+            application.disposeNow(Duration.ofMinutes(1));
             await(binding.close());
         }
     }

@@ -115,7 +115,7 @@ class KafkaLoginTests {
                             "oidcClientID", "shop",
                             "oidcClientSecret", "secret"));
         } finally {
-            provider.disposeNow();
+            provider.disposeNow(Duration.ofMinutes(1));
         }
     }
 

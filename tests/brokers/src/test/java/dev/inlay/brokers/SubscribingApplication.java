@@ -3,6 +3,7 @@ package dev.inlay.brokers;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,6 @@ final class SubscribingApplication implements AutoCloseable {
 
     @Override
     public void close() {
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 }

@@ -64,7 +64,9 @@ class TransactionalStateTests {
 
     @BeforeAll
     static void start() throws IOException {
-        server = EmbeddedPostgres.start();
+        server = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(1))
+                .start();
         for (Driver driver : List.of(Driver.JDBC, Driver.R2DBC)) {
             for (String version : List.of("v1", "v2")) {
                 String name = driver + "_" + version;

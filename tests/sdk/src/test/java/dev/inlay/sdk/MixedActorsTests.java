@@ -120,7 +120,7 @@ class MixedActorsTests {
                                         .then()))
                         .delete("/actors/{type}/{id}", (request, response) -> response.send()))
                 .bindNow();
-        runtimes.closeLater(() -> server.disposeNow());
+        runtimes.closeLater(() -> server.disposeNow(Duration.ofMinutes(1)));
         return server.port();
     }
 

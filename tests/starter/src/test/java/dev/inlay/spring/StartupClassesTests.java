@@ -74,6 +74,9 @@ class StartupClassesTests {
                     "dev.inlay.benchmarks.startup.StartupApplication",
                     "--server.address=127.0.0.1",
                     "--server.port=" + port,
+                    // A port that the system chooses may have belonged to another test, whose clients would load
+                    // classes here.
+                    "--inlay.internal-grpc-port=" + FreePorts.find(),
                     "--logging.level.org.springframework.boot.availability=debug");
             return new Application(
                     ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve("output.log")),

@@ -63,7 +63,7 @@ class HttpStreamingTests {
             assertThat(child.waitFor()).isZero();
         } finally {
             child.destroyForcibly();
-            echo.disposeNow();
+            echo.disposeNow(Duration.ofMinutes(1));
         }
     }
 

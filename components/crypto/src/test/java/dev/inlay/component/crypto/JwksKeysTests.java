@@ -60,7 +60,7 @@ class JwksKeysTests extends CryptoProviderKit {
 
     @AfterAll
     static void stopServer() {
-        SERVER.disposeNow();
+        SERVER.disposeNow(Duration.ofMinutes(1));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.security.auth.callback.Callback;
@@ -51,7 +52,7 @@ class KafkaOidcLoginTests {
             login.handle(new Callback[] {callback});
             return callback.token();
         } finally {
-            provider.disposeNow();
+            provider.disposeNow(Duration.ofMinutes(1));
         }
     }
 

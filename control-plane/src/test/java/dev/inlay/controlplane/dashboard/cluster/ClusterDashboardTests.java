@@ -98,10 +98,10 @@ class ClusterDashboardTests {
 
     @AfterEach
     void stop() {
-        dashboard.disposeNow();
+        dashboard.disposeNow(Duration.ofMinutes(1));
         platform.close();
         client.close();
-        cluster.disposeNow();
+        cluster.disposeNow(Duration.ofMinutes(1));
         loops.dispose();
     }
 

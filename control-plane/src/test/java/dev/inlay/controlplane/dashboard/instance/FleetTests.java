@@ -34,7 +34,7 @@ class FleetTests {
 
     @AfterEach
     void stop() {
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 
     private Mono<Void> answer(HttpServerRequest request, HttpServerResponse response) {
@@ -69,7 +69,7 @@ class FleetTests {
         try {
             assertThat(healthBeside(endless.port())).containsExactly(Health.READY, Health.SILENT);
         } finally {
-            endless.disposeNow();
+            endless.disposeNow(Duration.ofMinutes(1));
         }
     }
 
@@ -90,7 +90,7 @@ class FleetTests {
                     .expectErrorMessage("Nothing has answered on port " + hanging.port() + " within 2 s.")
                     .verify(LIMIT);
         } finally {
-            hanging.disposeNow();
+            hanging.disposeNow(Duration.ofMinutes(1));
         }
     }
 

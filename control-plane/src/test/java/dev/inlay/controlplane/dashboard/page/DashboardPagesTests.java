@@ -106,7 +106,7 @@ class DashboardPagesTests {
 
     @AfterEach
     void stop() {
-        dashboard.disposeNow();
+        dashboard.disposeNow(Duration.ofMinutes(1));
         runtime.close();
     }
 
@@ -481,7 +481,7 @@ class DashboardPagesTests {
                 new LocalAccess(viewer(new LogStore(1)), TOKEN, 1),
                 json,
                 TimeSource.system());
-        dashboard.disposeNow();
+        dashboard.disposeNow(Duration.ofMinutes(1));
         dashboard = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)

@@ -57,7 +57,7 @@ class ZipkinReaderTests {
             answer.set("no JSON");
             reader.read().block(LIMIT);
         } finally {
-            zipkin.disposeNow();
+            zipkin.disposeNow(Duration.ofMinutes(1));
             loops.dispose();
         }
     }

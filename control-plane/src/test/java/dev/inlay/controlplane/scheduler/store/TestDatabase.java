@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,9 @@ public final class TestDatabase {
         EmbeddedPostgres running = postgres;
         if (running == null) {
             // Stops with this JVM.
-            running = EmbeddedPostgres.start();
+            running = EmbeddedPostgres.builder()
+                    .setPGStartupWait(Duration.ofMinutes(1))
+                    .start();
             postgres = running;
         }
         return running;

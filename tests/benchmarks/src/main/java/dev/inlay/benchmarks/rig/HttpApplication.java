@@ -1,6 +1,7 @@
 package dev.inlay.benchmarks.rig;
 
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.reactivestreams.Publisher;
@@ -46,6 +47,6 @@ public final class HttpApplication implements AutoCloseable {
 
     @Override
     public void close() {
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 }

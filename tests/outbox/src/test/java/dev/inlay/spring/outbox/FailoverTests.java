@@ -38,7 +38,9 @@ class FailoverTests {
     /** PostgreSQL refuses writes and later accepts them again, but only on new connections, as after its address has moved. */
     @Test
     void the_outbox_and_the_inbox_lose_nothing_while_the_server_is_read_only_and_go_on_after_it() throws IOException {
-        try (EmbeddedPostgres server = EmbeddedPostgres.start();
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
+                        .setPGStartupWait(Duration.ofMinutes(1))
+                        .start();
                 Applications applications = new Applications()) {
             JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
             admin.execute("CREATE DATABASE shop");

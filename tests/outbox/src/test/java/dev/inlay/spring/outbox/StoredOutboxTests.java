@@ -64,7 +64,9 @@ class StoredOutboxTests {
 
     @Test
     void tables_in_postgresql_open_whole() throws Exception {
-        try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(1))
+                .start()) {
             assertOpensWhole(server.getPostgresDatabase(), "postgresql");
         }
     }
@@ -239,7 +241,9 @@ class StoredOutboxTests {
 
     @Test
     void instances_that_start_at_once_all_get_the_table_and_write_no_version() throws IOException {
-        try (EmbeddedPostgres server = EmbeddedPostgres.start();
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
+                        .setPGStartupWait(Duration.ofMinutes(1))
+                        .start();
                 JdbcDatabase database = new JdbcDatabase(server.getPostgresDatabase(), false, true)) {
             Flux.range(0, 6)
                     .flatMap(instance -> new OutboxTable(database, settings(true)).initialize())

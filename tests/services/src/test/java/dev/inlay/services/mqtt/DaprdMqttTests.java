@@ -15,6 +15,7 @@ import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.daprd.Daprd;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -107,7 +108,7 @@ class DaprdMqttTests {
 
             eventually(() -> assertThat(received).contains("21").anyMatch(text -> text.contains("order of daprd")));
         } finally {
-            application.disposeNow();
+            application.disposeNow(Duration.ofMinutes(1));
             await(binding.close());
         }
     }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -280,8 +281,8 @@ class VaultSecretStoreTests extends SecretStoreKit {
             active.set("http://127.0.0.1:" + plain.port());
             assertThat(failureOf(create(viaPlain).init())).hasMessageContaining("307");
         } finally {
-            plain.disposeNow();
-            secure.disposeNow();
+            plain.disposeNow(Duration.ofMinutes(1));
+            secure.disposeNow(Duration.ofMinutes(1));
         }
     }
 

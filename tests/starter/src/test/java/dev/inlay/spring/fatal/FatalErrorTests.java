@@ -260,7 +260,7 @@ class FatalErrorTests {
     @AfterAll
     static void stop() {
         application.close();
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 
     private static Integer call(String type, String id, String method) {

@@ -80,7 +80,7 @@ final class Deployment {
 
     private void startSubscribers() throws IOException {
         DisposableServer http = new HttpSubscriber(arrivals).start();
-        stops.push(http::disposeNow);
+        stops.push(() -> http.disposeNow(Duration.ofMinutes(1)));
         startSidecar("http", http.port(), AppOptions.Protocol.HTTP);
         Server grpc = new GrpcSubscriber(arrivals).start();
         stops.push(grpc::shutdownNow);

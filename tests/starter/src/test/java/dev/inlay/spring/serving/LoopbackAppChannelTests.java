@@ -61,7 +61,7 @@ class LoopbackAppChannelTests {
 
     @AfterEach
     void stop() {
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 
     private InvokeResponse send(InvokeRequest request) {

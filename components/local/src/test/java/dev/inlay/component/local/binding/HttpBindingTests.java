@@ -27,6 +27,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +91,7 @@ class HttpBindingTests extends OutputBindingKit {
     @AfterEach
     void stop() {
         others.forEach(other -> await(other.close()));
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
     }
 
     private TestManifest manifest() {
@@ -137,7 +138,7 @@ class HttpBindingTests extends OutputBindingKit {
         return new Restart() {
             @Override
             public void stop() {
-                server.disposeNow();
+                server.disposeNow(Duration.ofMinutes(1));
             }
 
             @Override
@@ -263,7 +264,7 @@ class HttpBindingTests extends OutputBindingKit {
                     .hasMessageContaining("another server");
             assertThat(received).hasSize(1);
         } finally {
-            other.disposeNow();
+            other.disposeNow(Duration.ofMinutes(1));
         }
     }
 
@@ -284,7 +285,7 @@ class HttpBindingTests extends OutputBindingKit {
                 .trustManager(Pem.certificates(own.authority()))
                 .clientAuth(ClientAuth.REQUIRE)
                 .build();
-        server.disposeNow();
+        server.disposeNow(Duration.ofMinutes(1));
         server = serve(HttpServer.create().port(0).secure(tls -> tls.sslContext(context)));
         TestManifest anonymous =
                 manifest().with("url", "https://127.0.0.1:" + server.port()).with("MTLSRootCA", own.authority());

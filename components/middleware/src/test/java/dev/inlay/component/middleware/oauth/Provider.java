@@ -55,6 +55,6 @@ final class Provider implements AutoCloseable {
 
     @Override
     public void close() {
-        server.disposeNow(Duration.ofSeconds(5));
+        server.disposeNow(Duration.ofMinutes(1));
     }
 }

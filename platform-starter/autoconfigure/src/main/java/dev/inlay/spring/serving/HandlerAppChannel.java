@@ -86,12 +86,12 @@ public final class HandlerAppChannel implements AppChannel {
     private void handle(InvokeRequest request, HandlerRequest handlerRequest, MonoSink<InvokeResponse> sink) {
         Disposable.Swap handling = Disposables.swap();
         HandlerResponse response = new HandlerResponse(sink, handling);
-        ServerHttpResponse decorated =
-                handlerRequest.getMethod() == HttpMethod.HEAD ? new HttpHeadResponseDecorator(response) : response;
+        boolean isHead = HttpMethod.HEAD.equals(handlerRequest.getMethod());
+        ServerHttpResponse decorated = isHead ? new HttpHeadResponseDecorator(response) : response;
         sink.onCancel(handling);
         handling.update(ApplicationCode.guard(Mono.defer(() -> handler.handle(handlerRequest, decorated)))
                 .contextWrite(sink.contextView())
-                .subscribe(null, error -> onError(request, response, sink, error), response::finish));
+                .subscribe(null, error -> onError(request, response, sink, error), () -> response.finish(isHead)));
     }
 
     private static void onError(

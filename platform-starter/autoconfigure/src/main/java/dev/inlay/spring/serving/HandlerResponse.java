@@ -45,9 +45,14 @@ final class HandlerResponse extends AbstractServerHttpResponse {
         return emitted.get();
     }
 
-    /** Called when the handler has completed. Emits the response if it has no body. */
-    void finish() {
-        emit(MessageBody.empty());
+    /**
+     * Called when the handler has completed. Emits the response if it has no body.
+     *
+     * @param isHead whether the request is HEAD, whose response announces the length of a body that it does not have
+     */
+    void finish(boolean isHead) {
+        long announced = getHeaders().getContentLength();
+        emit(isHead && announced > 0 ? MessageBody.stream(Flux.empty(), announced) : MessageBody.empty());
     }
 
     @Override

@@ -9,10 +9,15 @@
   </parent>
   <artifactId>inlay-protocol</artifactId>
   <name>Inlay :: protocol</name>
-  <description>Messages and stubs of the protocols between instances and with the control plane</description>
+  <description>Messages and stubs of the API, and of the protocols between instances and with the control plane</description>
+
+  <properties>
+    <internal.protocols>${project.build.directory}/internal-protocols</internal.protocols>
+  </properties>
 
   <dependencies>
     <dependency>
+      <!-- For the released classes that refer to it. Declare it nowhere else: Maven must find the version of Dapr's SDK nearer. -->
       <groupId>io.dapr</groupId>
       <artifactId>dapr-sdk-autogen</artifactId>
     </dependency>
@@ -33,14 +38,72 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Inlay uses classes of its own for Dapr's API, and for each protocol that refers to it: decision 0029. -->
+            <id>internal-protocols</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${internal.protocols}" encoding="UTF-8" overwrite="true">
+                  <zipfileset src="${io.dapr:dapr-sdk-autogen:jar}" includes="dapr/**/*.proto"/>
+                  <fileset dir="${project.basedir}/src/main/proto" includes="dapr/proto/internals/**,dapr/proto/scheduler/**"/>
+                  <filterchain>
+                    <replacestring from='"io.dapr.v1"' to='"dev.inlay.protocol.internal.api"'/>
+                    <replacestring from='"dev.inlay.protocol.internals.v1"' to='"dev.inlay.protocol.internal.peer"'/>
+                    <replacestring from='"dev.inlay.protocol.scheduler.v1"' to='"dev.inlay.protocol.internal.scheduler"'/>
+                  </filterchain>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Only programs need it. -->
+            <id>build-stamp</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <!-- The public messages come compiled in dapr-sdk-autogen; their .proto is here to be imported only. -->
-          <importPaths>
-            <importPath>${project.basedir}/src/main/proto-import</importPath>
-          </importPaths>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <!-- These classes refer to those of dapr-sdk-autogen; their .proto is here to be imported only. -->
+              <importPaths>
+                <importPath>${project.basedir}/src/main/proto-import</importPath>
+              </importPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>internal</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <sourceDirectories>
+                <sourceDirectory>${internal.protocols}</sourceDirectory>
+              </sourceDirectories>
+              <outputDirectory>${project.build.directory}/generated-sources/internal</outputDirectory>
+              <!-- The files in dapr-sdk-autogen have the same names as the copies. -->
+              <ignoreProjectDependencies>true</ignoreProjectDependencies>
+              <importDependencies>
+                <importDependency>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>${protobuf.version}</version>
+                </importDependency>
+              </importDependencies>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

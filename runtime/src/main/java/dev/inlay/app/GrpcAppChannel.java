@@ -1,9 +1,10 @@
 package dev.inlay.app;
 
+import dev.inlay.app.internal.InvokeMessages;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import io.dapr.v1.CommonProtos;
+import dev.inlay.protocol.internal.api.CommonProtos;
 import io.grpc.Channel;
 import reactor.core.publisher.Mono;
 
@@ -29,9 +30,9 @@ final class GrpcAppChannel implements AppChannel {
         return Mono.defer(() -> {
             String method = request.grpcMethod();
             return request.body().toBytes(maxBodySize).flatMap(body -> {
-                CommonProtos.InvokeRequest message = CommonMessages.of(request)
+                CommonProtos.InvokeRequest message = InvokeMessages.of(request)
                         .setMethod(method)
-                        .setData(CommonMessages.data(request.body(), body))
+                        .setData(InvokeMessages.data(request.body(), body))
                         .build();
                 return OnInvokeCall.of(application, message, AppMetadata.of(request), json);
             });

@@ -2,8 +2,8 @@ package dev.inlay.app;
 
 import com.google.protobuf.Empty;
 import dev.inlay.message.InvokeRequest;
-import io.dapr.v1.AppCallbackHealthCheckGrpc;
-import io.dapr.v1.DaprAppCallbackProtos.HealthCheckResponse;
+import dev.inlay.protocol.internal.api.AppCallbackHealthCheckGrpc;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.HealthCheckResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

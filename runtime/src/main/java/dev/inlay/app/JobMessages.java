@@ -3,21 +3,20 @@ package dev.inlay.app;
 import com.google.protobuf.Any;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.Value;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.app.internal.FailurePolicyMessages;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonText;
+import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicy;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
-import io.dapr.v1.CommonProtos.JobFailurePolicy;
-import io.dapr.v1.CommonProtos.JobFailurePolicyConstant;
-import io.dapr.v1.CommonProtos.JobFailurePolicyDrop;
+import io.dapr.v1.CommonProtos;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,27 @@ public final class JobMessages {
         set(message, "ttl", job.ttl());
         set(message, "repeats", job.repeats());
         set(message, "data", job.data().isPresent() ? data(job.data()) : null);
-        set(message, "failure_policy", job.failurePolicy() == null ? null : policy(job.failurePolicy()));
+        FailurePolicy policy = job.failurePolicy();
+        if (policy != null) {
+            writePolicy(FailurePolicyMessages.policy(policy), message);
+        }
         return message;
+    }
+
+    /** In a released message class, the field has the class of {@code dapr-sdk-autogen}. */
+    private static void writePolicy(JobFailurePolicy policy, Message.Builder message) {
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName("failure_policy");
+        Message empty = message.newBuilderForField(field).getDefaultInstanceForType();
+        message.setField(
+                field,
+                empty instanceof JobFailurePolicy ? policy : SdkMessages.convert(policy, empty.getParserForType()));
+    }
+
+    private static @Nullable FailurePolicy readPolicy(Object message) {
+        return FailurePolicyMessages.policy(
+                message instanceof JobFailurePolicy own
+                        ? own
+                        : SdkMessages.convert(message, JobFailurePolicy.parser()));
     }
 
     private static void set(Message.Builder message, String field, @Nullable Object value) {
@@ -56,7 +74,7 @@ public final class JobMessages {
     /** Reads a job from a message of the API or of the scheduler. */
     public static Job read(JobKey key, Message message) {
         Any data = field(message, "data", Any.class);
-        JobFailurePolicy policy = field(message, "failure_policy", JobFailurePolicy.class);
+        Message policy = field(message, "failure_policy", Message.class);
         return new Job(
                 key,
                 field(message, "schedule", String.class),
@@ -64,7 +82,7 @@ public final class JobMessages {
                 field(message, "ttl", String.class),
                 field(message, "repeats", Integer.class),
                 data == null ? JobData.NONE : data(data),
-                policy == null ? null : policy(policy));
+                policy == null ? null : readPolicy(policy));
     }
 
     private static <T> @Nullable T field(Message message, String name, Class<T> type) {
@@ -121,34 +139,19 @@ public final class JobMessages {
         }
     }
 
-    public static JobFailurePolicy policy(FailurePolicy policy) {
-        if (!(policy instanceof FailurePolicy.Constant constant)) {
-            return JobFailurePolicy.newBuilder()
-                    .setDrop(JobFailurePolicyDrop.getDefaultInstance())
-                    .build();
-        }
-        JobFailurePolicyConstant.Builder message = JobFailurePolicyConstant.newBuilder()
-                .setInterval(Duration.newBuilder()
-                        .setSeconds(constant.interval().toSeconds())
-                        .setNanos(constant.interval().toNanosPart()));
-        if (constant.maxRetries() != null) {
-            message.setMaxRetries(constant.maxRetries());
-        }
-        return JobFailurePolicy.newBuilder().setConstant(message).build();
+    /** @deprecated Inlay does not use the classes of {@code dapr-sdk-autogen}, whose version the application chooses */
+    @Deprecated
+    public static CommonProtos.JobFailurePolicy policy(FailurePolicy policy) {
+        return SdkMessages.convert(FailurePolicyMessages.policy(policy), CommonProtos.JobFailurePolicy.parser());
     }
 
-    /** Null for a message without a policy. */
-    public static @Nullable FailurePolicy policy(JobFailurePolicy message) {
-        return switch (message.getPolicyCase()) {
-            case DROP -> new FailurePolicy.Drop();
-            case CONSTANT -> {
-                JobFailurePolicyConstant constant = message.getConstant();
-                Duration interval = constant.getInterval();
-                yield new FailurePolicy.Constant(
-                        java.time.Duration.ofSeconds(interval.getSeconds(), interval.getNanos()),
-                        constant.hasMaxRetries() ? constant.getMaxRetries() : null);
-            }
-            case POLICY_NOT_SET -> null;
-        };
+    /**
+     * Null for a message without a policy.
+     *
+     * @deprecated Inlay does not use the classes of {@code dapr-sdk-autogen}, whose version the application chooses
+     */
+    @Deprecated
+    public static @Nullable FailurePolicy policy(CommonProtos.JobFailurePolicy message) {
+        return readPolicy(message);
     }
 }

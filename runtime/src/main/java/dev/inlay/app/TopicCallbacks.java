@@ -1,32 +1,28 @@
 package dev.inlay.app;
 
 import com.google.protobuf.Empty;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
 import com.google.protobuf.UnsafeByteOperations;
-import com.google.protobuf.util.JsonFormat;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.app.internal.TopicMessages;
 import dev.inlay.grpc.ReactiveCalls;
-import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.message.MessageHeaders;
-import io.dapr.v1.AppCallbackAlphaGrpc;
-import io.dapr.v1.AppCallbackGrpc;
-import io.dapr.v1.DaprAppCallbackProtos.BulkSubscribeConfig;
-import io.dapr.v1.DaprAppCallbackProtos.ListTopicSubscriptionsResponse;
-import io.dapr.v1.DaprAppCallbackProtos.TopicEventBulkRequest;
-import io.dapr.v1.DaprAppCallbackProtos.TopicEventBulkRequestEntry;
-import io.dapr.v1.DaprAppCallbackProtos.TopicEventBulkResponse;
-import io.dapr.v1.DaprAppCallbackProtos.TopicEventBulkResponseEntry;
-import io.dapr.v1.DaprAppCallbackProtos.TopicEventCERequest;
-import io.dapr.v1.DaprAppCallbackProtos.TopicEventRequest;
-import io.dapr.v1.DaprAppCallbackProtos.TopicRoutes;
-import io.dapr.v1.DaprAppCallbackProtos.TopicSubscription;
+import dev.inlay.protocol.internal.api.AppCallbackAlphaGrpc;
+import dev.inlay.protocol.internal.api.AppCallbackGrpc;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.BulkSubscribeConfig;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.ListTopicSubscriptionsResponse;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventBulkRequest;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventBulkRequestEntry;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventBulkResponse;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventBulkResponseEntry;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicEventCERequest;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicRoutes;
+import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.TopicSubscription;
+import io.dapr.v1.DaprAppCallbackProtos;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -98,7 +94,9 @@ public final class TopicCallbacks implements TopicReceiver {
     @Override
     public Mono<String> deliver(TopicEvent event) {
         return ReactiveCalls.unary(
-                        withHeaders(event.metadata()), AppCallbackGrpc.getOnTopicEventMethod(), message(event))
+                        withHeaders(event.metadata()),
+                        AppCallbackGrpc.getOnTopicEventMethod(),
+                        TopicMessages.message(event))
                 .map(response -> response.getStatus().name());
     }
 
@@ -107,31 +105,14 @@ public final class TopicCallbacks implements TopicReceiver {
                 application, MetadataUtils.newAttachHeadersInterceptor(AppMetadata.ofEvent(headers)));
     }
 
-    /** The message for an event. */
-    public static TopicEventRequest message(TopicEvent event) {
-        return TopicEventRequest.newBuilder()
-                .setId(event.id())
-                .setSource(event.source())
-                .setType(event.type())
-                .setSpecVersion(event.specVersion())
-                .setDataContentType(event.contentType())
-                .setData(UnsafeByteOperations.unsafeWrap(event.data()))
-                .setTopic(event.topic())
-                .setPubsubName(event.pubsub())
-                .setPath(event.path())
-                .setExtensions(struct(event.extensions()))
-                .build();
-    }
-
-    private static Struct struct(byte[] json) {
-        BulkLimits.checkTree("the attributes of the event", json);
-        Struct.Builder struct = Struct.newBuilder();
-        try {
-            JsonFormat.parser().merge(new String(json, StandardCharsets.UTF_8), struct);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the attributes of an event are invalid: " + e.getMessage(), e);
-        }
-        return struct.build();
+    /**
+     * The message for an event.
+     *
+     * @deprecated Inlay does not use the classes of {@code dapr-sdk-autogen}, whose version the application chooses
+     */
+    @Deprecated
+    public static DaprAppCallbackProtos.TopicEventRequest message(TopicEvent event) {
+        return SdkMessages.convert(TopicMessages.message(event), DaprAppCallbackProtos.TopicEventRequest.parser());
     }
 
     /**
@@ -176,7 +157,7 @@ public final class TopicCallbacks implements TopicReceiver {
                                 .setSpecVersion(event.specVersion())
                                 .setDataContentType(event.contentType())
                                 .setData(UnsafeByteOperations.unsafeWrap(event.data()))
-                                .setExtensions(struct(event.extensions())))
+                                .setExtensions(TopicMessages.struct(event.extensions())))
                         .build();
     }
 

@@ -4,7 +4,7 @@ import dev.inlay.access.AccessControl;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.identity.PeerIdentity;
 import dev.inlay.identity.SpiffeId;
-import dev.inlay.protocol.internals.v1.ServiceInvocationGrpc;
+import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;

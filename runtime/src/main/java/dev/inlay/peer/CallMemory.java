@@ -4,7 +4,7 @@ import dev.inlay.internal.memory.MemoryBudget;
 import dev.inlay.internal.memory.MemoryBudget.Use;
 import dev.inlay.internal.memory.MemoryLimitException;
 import dev.inlay.internal.memory.Reservation;
-import dev.inlay.protocol.internals.v1.ServiceInvocationGrpc;
+import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

@@ -1,6 +1,6 @@
 package dev.inlay.peer;
 
-import io.dapr.v1.CommonProtos.StreamPayload;
+import dev.inlay.protocol.internal.api.CommonProtos.StreamPayload;
 import java.nio.ByteBuffer;
 import java.util.function.IntConsumer;
 import reactor.core.publisher.Flux;

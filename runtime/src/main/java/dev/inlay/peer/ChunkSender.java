@@ -1,7 +1,7 @@
 package dev.inlay.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.dapr.v1.CommonProtos.StreamPayload;
+import dev.inlay.protocol.internal.api.CommonProtos.StreamPayload;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;

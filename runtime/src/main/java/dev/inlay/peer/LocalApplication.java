@@ -11,7 +11,7 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MethodPath;
-import dev.inlay.protocol.internals.v1.InternalInvokeRequest;
+import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.telemetry.Telemetry;
 import io.grpc.Status;
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package dev.inlay.peer;
 
 import dev.inlay.message.HopByHopHeaders;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.protocol.internals.v1.ListStringValue;
+import dev.inlay.protocol.internal.peer.ListStringValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

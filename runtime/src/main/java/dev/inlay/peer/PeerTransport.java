@@ -5,7 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import dev.inlay.protocol.internals.v1.ServiceInvocationGrpc;
+import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;

@@ -1,15 +1,15 @@
 package dev.inlay.peer;
 
-import dev.inlay.app.CommonMessages;
+import dev.inlay.app.internal.InvokeMessages;
 import dev.inlay.message.InvalidMethodException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.MethodPath;
-import dev.inlay.protocol.internals.v1.APIVersion;
-import dev.inlay.protocol.internals.v1.InternalInvokeRequest;
-import dev.inlay.protocol.internals.v1.ListStringValue;
-import io.dapr.v1.CommonProtos.InvokeRequest.Builder;
+import dev.inlay.protocol.internal.api.CommonProtos.InvokeRequest.Builder;
+import dev.inlay.protocol.internal.peer.APIVersion;
+import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
+import dev.inlay.protocol.internal.peer.ListStringValue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +50,9 @@ final class RequestEnvelope {
                     PeerHeaders.ENCODED_METHOD,
                     ListStringValue.newBuilder().addValues(request.method()).build());
         }
-        Builder message = CommonMessages.of(request).setMethod(method);
+        Builder message = InvokeMessages.of(request).setMethod(method);
         if (body != null || !request.body().type().isEmpty()) {
-            message.setData(CommonMessages.data(request.body(), body == null ? new byte[0] : body));
+            message.setData(InvokeMessages.data(request.body(), body == null ? new byte[0] : body));
         }
         return envelope.setMessage(message).build();
     }
@@ -85,7 +85,7 @@ final class RequestEnvelope {
 
     /** Reads a received request. */
     static InvokeRequest read(String appId, InternalInvokeRequest envelope, MessageBody body) {
-        io.dapr.v1.CommonProtos.InvokeRequest message = envelope.getMessage();
+        dev.inlay.protocol.internal.api.CommonProtos.InvokeRequest message = envelope.getMessage();
         MessageHeaders.Builder headers = PeerHeaders.fromWire(envelope.getMetadataMap());
         if (!message.getContentType().isEmpty()) {
             headers.set(PeerHeaders.CONTENT_TYPE, message.getContentType());
@@ -94,7 +94,7 @@ final class RequestEnvelope {
         boolean isEncoded = !encoded.isEmpty() && isEncodingOf(encoded, message.getMethod());
         return new InvokeRequest(
                 appId,
-                CommonMessages.verb(message.getHttpExtension()),
+                InvokeMessages.verb(message.getHttpExtension()),
                 isEncoded ? encoded : MethodPath.inRequestLine(message.getMethod()),
                 message.getHttpExtension().getQuerystring(),
                 headers.build(),

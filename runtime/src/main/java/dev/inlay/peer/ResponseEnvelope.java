@@ -1,17 +1,17 @@
 package dev.inlay.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.inlay.app.CommonMessages;
 import dev.inlay.app.GrpcHttpMapping;
+import dev.inlay.app.internal.InvokeMessages;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.message.GrpcNames;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.protocol.internals.v1.InternalInvokeResponse;
-import dev.inlay.protocol.internals.v1.ListStringValue;
-import dev.inlay.protocol.internals.v1.Status;
+import dev.inlay.protocol.internal.peer.InternalInvokeResponse;
+import dev.inlay.protocol.internal.peer.ListStringValue;
+import dev.inlay.protocol.internal.peer.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +47,14 @@ final class ResponseEnvelope {
                             .addValues(Long.toString(length))
                             .build());
         }
-        io.dapr.v1.CommonProtos.InvokeResponse.Builder message = io.dapr.v1.CommonProtos.InvokeResponse.newBuilder();
+        dev.inlay.protocol.internal.api.CommonProtos.InvokeResponse.Builder message =
+                dev.inlay.protocol.internal.api.CommonProtos.InvokeResponse.newBuilder();
         String contentType = response.headers().first(PeerHeaders.CONTENT_TYPE);
         if (contentType != null) {
             message.setContentType(contentType);
         }
         if (body != null || !response.body().type().isEmpty()) {
-            message.setData(CommonMessages.data(response.body(), body == null ? new byte[0] : body));
+            message.setData(InvokeMessages.data(response.body(), body == null ? new byte[0] : body));
         }
         return envelope.setMessage(message).build();
     }

@@ -2,7 +2,7 @@ package dev.inlay.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.protocol.internals.v1.ServiceInvocationGrpc;
+import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
-import dev.inlay.protocol.internals.v1.InternalInvokeRequest;
+import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import org.junit.jupiter.api.Test;
 
 class RequestEnvelopeTests {

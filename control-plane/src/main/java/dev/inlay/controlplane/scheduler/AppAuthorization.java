@@ -2,8 +2,8 @@ package dev.inlay.controlplane.scheduler;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
 import dev.inlay.identity.SpiffeId;
-import dev.inlay.protocol.scheduler.v1.JobMetadata;
-import dev.inlay.protocol.scheduler.v1.WatchJobsRequestInitial;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.stream.Stream;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
 import dev.inlay.identity.SpiffeId;
-import dev.inlay.protocol.scheduler.v1.ConcurrencyLimit;
-import dev.inlay.protocol.scheduler.v1.ConcurrencyLimitActor;
-import dev.inlay.protocol.scheduler.v1.WatchJobsRequestInitial;
+import dev.inlay.protocol.internal.scheduler.ConcurrencyLimit;
+import dev.inlay.protocol.internal.scheduler.ConcurrencyLimitActor;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import dev.inlay.testkit.internal.job.TestJobs;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

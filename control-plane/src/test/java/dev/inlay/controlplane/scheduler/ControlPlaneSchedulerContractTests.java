@@ -68,7 +68,7 @@ class ControlPlaneSchedulerContractTests extends SchedulerContract {
         Trigger trigger = TestJobs.trigger(
                 job.key().name(),
                 TestJobs.ofApp(SHOP.appId()),
-                JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder())
+                JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder())
                         .clearData()
                         .build(),
                 due);

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.controlplane.scheduler.TestApp.Answer;
 import dev.inlay.controlplane.scheduler.store.TestDatabase;
-import dev.inlay.protocol.scheduler.v1.Job;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobResponse;
+import dev.inlay.protocol.internal.scheduler.Job;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobResponse;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import com.google.protobuf.StringValue;
 import dev.inlay.controlplane.process.Readiness;
 import dev.inlay.controlplane.scheduler.TestApp.Answer;
 import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
-import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.testkit.postgres.PostgresPair;

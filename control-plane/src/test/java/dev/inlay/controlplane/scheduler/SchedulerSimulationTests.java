@@ -2,7 +2,7 @@ package dev.inlay.controlplane.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.protocol.internal.scheduler.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

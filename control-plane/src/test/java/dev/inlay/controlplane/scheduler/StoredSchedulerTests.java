@@ -16,7 +16,7 @@ import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.JobData;

@@ -3,7 +3,7 @@ package dev.inlay.api.grpc;
 import dev.inlay.api.internal.MissingFeature;
 import dev.inlay.error.ConversationError;
 import dev.inlay.error.InlayException;
-import io.dapr.v1.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprGrpc;
 
 /** The methods for conversations, which are not supported yet. */
 final class ConversationMethods implements GrpcBlock {

@@ -1,7 +1,7 @@
 package dev.inlay.api.grpc;
 
 import dev.inlay.peer.ByteArrayMarshaller;
-import io.dapr.v1.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;

@@ -1,6 +1,6 @@
 package dev.inlay.api.grpc;
 
-import io.dapr.v1.DaprMetadataProtos.GetMetadataResponse;
+import dev.inlay.protocol.internal.api.DaprMetadataProtos.GetMetadataResponse;
 
 /** The gRPC methods of one building block. */
 interface GrpcBlock {

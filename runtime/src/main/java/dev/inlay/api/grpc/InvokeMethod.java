@@ -4,7 +4,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.rpc.Status;
 import dev.inlay.api.ApiBackend;
-import dev.inlay.app.CommonMessages;
+import dev.inlay.app.internal.InvokeMessages;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
@@ -14,11 +14,11 @@ import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.protocol.internal.api.CommonProtos;
+import dev.inlay.protocol.internal.api.CommonProtos.HTTPExtension;
+import dev.inlay.protocol.internal.api.CommonProtos.InvokeResponse;
+import dev.inlay.protocol.internal.api.DaprInvokeProtos.InvokeServiceRequest;
 import dev.inlay.telemetry.TraceHeaders;
-import io.dapr.v1.CommonProtos;
-import io.dapr.v1.CommonProtos.HTTPExtension;
-import io.dapr.v1.CommonProtos.InvokeResponse;
-import io.dapr.v1.DaprInvokeProtos.InvokeServiceRequest;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -111,7 +111,7 @@ final class InvokeMethod implements ServerCallHandler<InvokeServiceRequest, Invo
         String contentType = response.headers().first("content-type");
         return InvokeResponse.newBuilder()
                 .setContentType(contentType == null ? "" : contentType)
-                .setData(CommonMessages.data(response.body(), body))
+                .setData(InvokeMessages.data(response.body(), body))
                 .build();
     }
 

@@ -2,9 +2,9 @@ package dev.inlay.api.grpc;
 
 import dev.inlay.api.ApiBackend;
 import dev.inlay.invoke.HttpEndpoints;
-import io.dapr.v1.DaprGrpc;
-import io.dapr.v1.DaprMetadataProtos.GetMetadataResponse;
-import io.dapr.v1.DaprMetadataProtos.MetadataHTTPEndpoint;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprMetadataProtos.GetMetadataResponse;
+import dev.inlay.protocol.internal.api.DaprMetadataProtos.MetadataHTTPEndpoint;
 
 /** The method for service invocation. */
 record InvokeMethods(ApiBackend backend) implements GrpcBlock {

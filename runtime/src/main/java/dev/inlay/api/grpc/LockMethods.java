@@ -3,11 +3,11 @@ package dev.inlay.api.grpc;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.lock.RawLockClient;
 import dev.inlay.lock.UnlockStatus;
-import io.dapr.v1.DaprGrpc;
-import io.dapr.v1.DaprLockProtos.TryLockRequest;
-import io.dapr.v1.DaprLockProtos.TryLockResponse;
-import io.dapr.v1.DaprLockProtos.UnlockRequest;
-import io.dapr.v1.DaprLockProtos.UnlockResponse;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprLockProtos.TryLockRequest;
+import dev.inlay.protocol.internal.api.DaprLockProtos.TryLockResponse;
+import dev.inlay.protocol.internal.api.DaprLockProtos.UnlockRequest;
+import dev.inlay.protocol.internal.api.DaprLockProtos.UnlockResponse;
 import reactor.core.publisher.Mono;
 
 /** The methods for locks. */

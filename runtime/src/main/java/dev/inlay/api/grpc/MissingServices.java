@@ -1,7 +1,7 @@
 package dev.inlay.api.grpc;
 
 import dev.inlay.api.internal.MissingFeature;
-import io.dapr.v1.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprGrpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

@@ -1,13 +1,13 @@
 package dev.inlay.api.grpc;
 
 import dev.inlay.api.ApiBackend;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprSecretProtos.GetBulkSecretRequest;
+import dev.inlay.protocol.internal.api.DaprSecretProtos.GetBulkSecretResponse;
+import dev.inlay.protocol.internal.api.DaprSecretProtos.GetSecretRequest;
+import dev.inlay.protocol.internal.api.DaprSecretProtos.GetSecretResponse;
+import dev.inlay.protocol.internal.api.DaprSecretProtos.SecretResponse;
 import dev.inlay.secret.SecretClient;
-import io.dapr.v1.DaprGrpc;
-import io.dapr.v1.DaprSecretProtos.GetBulkSecretRequest;
-import io.dapr.v1.DaprSecretProtos.GetBulkSecretResponse;
-import io.dapr.v1.DaprSecretProtos.GetSecretRequest;
-import io.dapr.v1.DaprSecretProtos.GetSecretResponse;
-import io.dapr.v1.DaprSecretProtos.SecretResponse;
 import reactor.core.publisher.Mono;
 
 /** The methods for secrets. */

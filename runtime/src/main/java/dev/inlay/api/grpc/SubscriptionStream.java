@@ -1,16 +1,16 @@
 package dev.inlay.api.grpc;
 
-import dev.inlay.app.TopicCallbacks;
 import dev.inlay.app.TopicEvent;
 import dev.inlay.app.TopicReceiver;
+import dev.inlay.app.internal.TopicMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.protocol.internal.api.DaprPubsubProtos.SubscribeTopicEventsRequestAlpha1;
+import dev.inlay.protocol.internal.api.DaprPubsubProtos.SubscribeTopicEventsRequestInitialAlpha1;
+import dev.inlay.protocol.internal.api.DaprPubsubProtos.SubscribeTopicEventsRequestProcessedAlpha1;
+import dev.inlay.protocol.internal.api.DaprPubsubProtos.SubscribeTopicEventsResponseAlpha1;
+import dev.inlay.protocol.internal.api.DaprPubsubProtos.SubscribeTopicEventsResponseInitialAlpha1;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.Subscription;
-import io.dapr.v1.DaprPubsubProtos.SubscribeTopicEventsRequestAlpha1;
-import io.dapr.v1.DaprPubsubProtos.SubscribeTopicEventsRequestInitialAlpha1;
-import io.dapr.v1.DaprPubsubProtos.SubscribeTopicEventsRequestProcessedAlpha1;
-import io.dapr.v1.DaprPubsubProtos.SubscribeTopicEventsResponseAlpha1;
-import io.dapr.v1.DaprPubsubProtos.SubscribeTopicEventsResponseInitialAlpha1;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -116,7 +116,7 @@ final class SubscriptionStream implements StreamObserver<SubscribeTopicEventsReq
                 return results.isEmpty() ? null : results;
             }));
             send(SubscribeTopicEventsResponseAlpha1.newBuilder()
-                    .setEventMessage(TopicCallbacks.message(event))
+                    .setEventMessage(TopicMessages.message(event))
                     .build());
         });
     }

@@ -2,9 +2,9 @@ package dev.inlay.api.grpc;
 
 import dev.inlay.api.internal.MissingFeature;
 import dev.inlay.error.InlayException;
-import io.dapr.v1.DaprGrpc;
-import io.dapr.v1.DaprMetadataProtos.GetMetadataResponse;
-import io.dapr.v1.DaprMetadataProtos.MetadataWorkflows;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprMetadataProtos.GetMetadataResponse;
+import dev.inlay.protocol.internal.api.DaprMetadataProtos.MetadataWorkflows;
 import java.util.function.Supplier;
 
 /** The methods for workflows, which are not supported yet. */

@@ -7,6 +7,7 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.WrappersProto;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.app.JobMessages;
+import dev.inlay.app.internal.FailurePolicyMessages;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
@@ -14,12 +15,12 @@ import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
+import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicy;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
-import io.dapr.v1.CommonProtos.JobFailurePolicy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -117,7 +118,7 @@ final class JobDocuments {
         }
         JobFailurePolicy.Builder policy = JobFailurePolicy.newBuilder();
         JsonFormat.parser().ignoringUnknownFields().merge(new String(json, StandardCharsets.UTF_8), policy);
-        return JobMessages.policy(policy.build());
+        return FailurePolicyMessages.policy(policy.build());
     }
 
     /** @param nextTime when the job is triggered next; null to leave it out */
@@ -138,7 +139,9 @@ final class JobDocuments {
         if (job.failurePolicy() != null) {
             json.writeFieldName("failurePolicy");
             Json.writeDocument(
-                    json, PRINTER.print(JobMessages.policy(job.failurePolicy())).getBytes(StandardCharsets.UTF_8));
+                    json,
+                    PRINTER.print(FailurePolicyMessages.policy(job.failurePolicy()))
+                            .getBytes(StandardCharsets.UTF_8));
         }
         json.writeEndObject();
     }

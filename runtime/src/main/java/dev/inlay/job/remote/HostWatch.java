@@ -2,9 +2,9 @@ package dev.inlay.job.remote;
 
 import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.peer.GoStatus;
-import dev.inlay.protocol.scheduler.v1.Host;
-import dev.inlay.protocol.scheduler.v1.SchedulerGrpc;
-import dev.inlay.protocol.scheduler.v1.WatchHostsRequest;
+import dev.inlay.protocol.internal.scheduler.Host;
+import dev.inlay.protocol.internal.scheduler.SchedulerGrpc;
+import dev.inlay.protocol.internal.scheduler.WatchHostsRequest;
 import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
 import io.grpc.ManagedChannel;

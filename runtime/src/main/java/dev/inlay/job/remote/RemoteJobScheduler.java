@@ -10,14 +10,14 @@ import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.peer.GoStatus;
-import dev.inlay.protocol.scheduler.v1.DeleteByMetadataRequest;
-import dev.inlay.protocol.scheduler.v1.DeleteByNamePrefixRequest;
-import dev.inlay.protocol.scheduler.v1.DeleteJobRequest;
-import dev.inlay.protocol.scheduler.v1.GetJobRequest;
-import dev.inlay.protocol.scheduler.v1.ListJobsRequest;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobRequest;
-import dev.inlay.protocol.scheduler.v1.SchedulerGrpc;
-import dev.inlay.protocol.scheduler.v1.WatchJobsRequest;
+import dev.inlay.protocol.internal.scheduler.DeleteByMetadataRequest;
+import dev.inlay.protocol.internal.scheduler.DeleteByNamePrefixRequest;
+import dev.inlay.protocol.internal.scheduler.DeleteJobRequest;
+import dev.inlay.protocol.internal.scheduler.GetJobRequest;
+import dev.inlay.protocol.internal.scheduler.ListJobsRequest;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
+import dev.inlay.protocol.internal.scheduler.SchedulerGrpc;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobHandler;
@@ -214,7 +214,7 @@ public final class RemoteJobScheduler implements JobScheduler {
     public Mono<Void> schedule(Job job, boolean overwrite) {
         ScheduleJobRequest request = ScheduleJobRequest.newBuilder()
                 .setName(job.key().name())
-                .setJob(JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder()))
+                .setJob(JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder()))
                 .setMetadata(messages.metadata(job.key().target()))
                 .setOverwrite(overwrite)
                 .build();

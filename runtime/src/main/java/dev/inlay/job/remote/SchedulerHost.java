@@ -2,7 +2,7 @@ package dev.inlay.job.remote;
 
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.peer.GoStatus;
-import dev.inlay.protocol.scheduler.v1.WatchJobsRequest;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.health.Readiness;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobRequest;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobResponse;
-import dev.inlay.protocol.scheduler.v1.SchedulerGrpc;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobResponse;
+import dev.inlay.protocol.internal.scheduler.SchedulerGrpc;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;

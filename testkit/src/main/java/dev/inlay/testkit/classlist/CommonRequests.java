@@ -1,16 +1,16 @@
 package dev.inlay.testkit.classlist;
 
 import com.google.protobuf.ByteString;
+import dev.inlay.protocol.internal.api.CommonProtos.HTTPExtension;
+import dev.inlay.protocol.internal.api.CommonProtos.InvokeRequest;
+import dev.inlay.protocol.internal.api.CommonProtos.StateItem;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import dev.inlay.protocol.internal.api.DaprGrpc.DaprBlockingStub;
+import dev.inlay.protocol.internal.api.DaprInvokeProtos.InvokeServiceRequest;
+import dev.inlay.protocol.internal.api.DaprMetadataProtos.GetMetadataRequest;
+import dev.inlay.protocol.internal.api.DaprStateProtos.GetStateRequest;
+import dev.inlay.protocol.internal.api.DaprStateProtos.SaveStateRequest;
 import dev.inlay.testkit.daprd.Daprd;
-import io.dapr.v1.CommonProtos.HTTPExtension;
-import io.dapr.v1.CommonProtos.InvokeRequest;
-import io.dapr.v1.CommonProtos.StateItem;
-import io.dapr.v1.DaprGrpc;
-import io.dapr.v1.DaprGrpc.DaprBlockingStub;
-import io.dapr.v1.DaprInvokeProtos.InvokeServiceRequest;
-import io.dapr.v1.DaprMetadataProtos.GetMetadataRequest;
-import io.dapr.v1.DaprStateProtos.GetStateRequest;
-import io.dapr.v1.DaprStateProtos.SaveStateRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;

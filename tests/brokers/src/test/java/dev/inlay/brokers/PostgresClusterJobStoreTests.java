@@ -119,7 +119,7 @@ class PostgresClusterJobStoreTests {
 
         @Override
         protected void store(Job job, Instant due) {
-            var definition = JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder())
+            var definition = JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder())
                     .clearData()
                     .build();
             jobs.create(

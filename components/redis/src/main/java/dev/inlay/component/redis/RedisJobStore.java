@@ -11,7 +11,7 @@ import dev.inlay.job.internal.store.ListTooLongException;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

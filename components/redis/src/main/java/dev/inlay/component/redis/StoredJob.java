@@ -9,7 +9,7 @@ import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.ListTooLongException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
 import dev.inlay.testkit.internal.job.TestJobs;

@@ -53,7 +53,7 @@ class RedisSchedulerContractTests extends SchedulerContract {
 
     @Override
     protected void store(Job job, Instant due) {
-        var definition = JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder())
+        var definition = JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder())
                 .clearData()
                 .build();
         result(jobs.create(

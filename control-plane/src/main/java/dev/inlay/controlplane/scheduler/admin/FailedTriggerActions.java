@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.scheduler.admin;
 
 import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import java.sql.SQLException;
 import java.time.Instant;

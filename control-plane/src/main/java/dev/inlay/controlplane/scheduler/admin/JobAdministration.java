@@ -5,7 +5,7 @@ import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.time.TimeSource;
 import java.io.BufferedInputStream;

@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.scheduler.admin;
 
 import dev.inlay.job.internal.trigger.JobKeys;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
-import dev.inlay.protocol.scheduler.v1.TargetActorReminder;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.protocol.internal.scheduler.TargetActorReminder;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -6,7 +6,7 @@ import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.inlay.job.internal.sql.Statements;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -9,7 +9,7 @@ import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;

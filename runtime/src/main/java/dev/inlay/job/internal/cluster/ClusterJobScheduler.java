@@ -8,7 +8,7 @@ import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobRequest;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobHandler;
@@ -197,7 +197,7 @@ public final class ClusterJobScheduler implements JobScheduler {
         }
         return ScheduleJobRequest.newBuilder()
                 .setName(job.key().name())
-                .setJob(JobMessages.write(job, dev.inlay.protocol.scheduler.v1.Job.newBuilder()))
+                .setJob(JobMessages.write(job, dev.inlay.protocol.internal.scheduler.Job.newBuilder()))
                 .setMetadata(JobKeys.metadata(app, job.key().target()))
                 .setOverwrite(overwrite)
                 .build();

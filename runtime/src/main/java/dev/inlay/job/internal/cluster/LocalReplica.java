@@ -12,7 +12,7 @@ import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.message.RandomIds;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobRequest;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

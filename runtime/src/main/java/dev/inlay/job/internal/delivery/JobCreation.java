@@ -1,14 +1,15 @@
 package dev.inlay.job.internal.delivery;
 
 import dev.inlay.app.JobMessages;
+import dev.inlay.app.internal.FailurePolicyMessages;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.Job;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
-import dev.inlay.protocol.scheduler.v1.ScheduleJobRequest;
+import dev.inlay.protocol.internal.scheduler.Job;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
@@ -76,6 +77,6 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
         Job.Builder definition = job.toBuilder().clearData();
         return job.hasFailurePolicy()
                 ? definition
-                : definition.setFailurePolicy(JobMessages.policy(FailurePolicy.DEFAULT));
+                : definition.setFailurePolicy(FailurePolicyMessages.policy(FailurePolicy.DEFAULT));
     }
 }

@@ -10,7 +10,7 @@ import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.JobMetadata;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.io.IOException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;

@@ -12,7 +12,7 @@ import dev.inlay.job.internal.store.ListTooLongException;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.time.BlockingThreads;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import com.google.protobuf.WireFormat;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.job.remote.internal.ExtraFields;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.JobData;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.inlay.job.internal.trigger;
 
 import dev.inlay.component.AppIdentity;
-import dev.inlay.protocol.scheduler.v1.JobMetadata;
-import dev.inlay.protocol.scheduler.v1.JobTargetMetadata;
-import dev.inlay.protocol.scheduler.v1.TargetActorReminder;
-import dev.inlay.protocol.scheduler.v1.TargetJob;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
+import dev.inlay.protocol.internal.scheduler.JobTargetMetadata;
+import dev.inlay.protocol.internal.scheduler.TargetActorReminder;
+import dev.inlay.protocol.internal.scheduler.TargetJob;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobNames;
 import dev.inlay.scheduler.JobTarget;

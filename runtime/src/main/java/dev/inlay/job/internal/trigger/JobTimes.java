@@ -1,10 +1,10 @@
 package dev.inlay.job.internal.trigger;
 
-import dev.inlay.app.JobMessages;
+import dev.inlay.app.internal.FailurePolicyMessages;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerRule;
-import dev.inlay.protocol.scheduler.v1.Job;
+import dev.inlay.protocol.internal.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
@@ -48,7 +48,7 @@ public final class JobTimes {
                 job.getTtl(),
                 job.hasRepeats() ? repeats(job.getRepeats()) : null,
                 JobData.NONE,
-                JobMessages.policy(job.getFailurePolicy()));
+                FailurePolicyMessages.policy(job.getFailurePolicy()));
     }
 
     /** The number is unsigned in the protocol. */

@@ -1,7 +1,7 @@
 package dev.inlay.job.internal.trigger;
 
 import dev.inlay.internal.schedule.Progress;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 
 /**
  * A due job that this replica triggers.

@@ -5,9 +5,9 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import dev.inlay.internal.schedule.Outcome;
-import dev.inlay.protocol.scheduler.v1.WatchJobsRequestResult;
-import dev.inlay.protocol.scheduler.v1.WatchJobsRequestResultStatus;
-import dev.inlay.protocol.scheduler.v1.WatchJobsResponse;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
+import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
 import java.util.List;
 
 /**

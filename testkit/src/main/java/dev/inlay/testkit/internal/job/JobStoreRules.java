@@ -10,7 +10,7 @@ import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.inlay.testkit.internal.job;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.Job;
-import dev.inlay.protocol.scheduler.v1.JobMetadata;
-import dev.inlay.protocol.scheduler.v1.JobTargetMetadata;
-import dev.inlay.protocol.scheduler.v1.NamedJob;
-import dev.inlay.protocol.scheduler.v1.TargetActorReminder;
-import dev.inlay.protocol.scheduler.v1.TargetJob;
+import dev.inlay.protocol.internal.scheduler.Job;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
+import dev.inlay.protocol.internal.scheduler.JobTargetMetadata;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.protocol.internal.scheduler.TargetActorReminder;
+import dev.inlay.protocol.internal.scheduler.TargetJob;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -6,7 +6,7 @@ import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.Throttle;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
-import dev.inlay.protocol.scheduler.v1.JobMetadata;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;

@@ -1,13 +1,19 @@
 package dev.inlay.pubsub;
 
+import dev.inlay.block.BlockContext;
+import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.time.TimeSource;
+import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
+import dev.inlay.internal.deadletter.OwnDeadLetters.Place;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
-/** The dead letter topic of one subscription. */
+/** The dead letters of one subscription: its dead letter topic, or the place that the broker has instead. */
 final class DeadLetters {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
@@ -18,13 +24,13 @@ final class DeadLetters {
     private final Subscription subscription;
     private final DeadLetterFormat format;
     private final Publisher publisher;
-    private final TimeSource time;
+    private final BlockContext context;
 
-    DeadLetters(Subscription subscription, Publisher publisher, TimeSource time) {
+    DeadLetters(Subscription subscription, Publisher publisher, BlockContext context) {
         this.format = new DeadLetterFormat(publisher.appId(), subscription);
         this.subscription = subscription;
         this.publisher = publisher;
-        this.time = time;
+        this.context = context;
     }
 
     boolean isEnabled() {
@@ -36,8 +42,67 @@ final class DeadLetters {
         return isEnabled()
                 ? publisher
                         .forward(subscription.pubsub(), format.letter(message, reason))
-                        .timeout(LIMIT, time.scheduler())
+                        .timeout(LIMIT, context.time().scheduler())
                 : Mono.empty();
+    }
+
+    /** Whether {@link #addUndeliverable} keeps this message. */
+    boolean keepsUndeliverable(BrokerMessage message) {
+        return isEnabled() || place(message) != Place.NONE;
+    }
+
+    /** Says what {@link #addUndeliverable} does with this message, for the log. */
+    String fateOfUndeliverable(BrokerMessage message) {
+        if (isEnabled()) {
+            return "it goes to the topic " + subscription.deadLetterTopic();
+        }
+        return switch (place(message)) {
+            case TOPIC -> "it is kept; to replay it, give the subscription the deadLetterTopic " + OwnDeadLetters.TOPIC;
+            case SERVER -> "it goes to the dead letters of the broker, if the broker has any";
+            case NONE -> "it is dropped, because the subscription has no deadLetterTopic";
+        };
+    }
+
+    /** As {@link #add}, but without a dead letter topic the message goes to the broker's own place, if there is one. */
+    Mono<Void> addUndeliverable(BrokerMessage message, String reason) {
+        if (isEnabled()) {
+            return add(message, reason);
+        }
+        ComponentHandle<MessageBroker> handle = handle();
+        if (handle == null) {
+            return Mono.empty();
+        }
+        // During a reload, the message must not be dropped because the new version of the broker is not ready yet.
+        return handle.whenReady()
+                .flatMap(broker -> switch (place(broker, message)) {
+                    case TOPIC ->
+                        addToOwnTopic(broker, TopicScopes.prefix(handle.context()), format.letter(message, reason));
+                    case SERVER -> Mono.<Void>error(new UndeliverableException());
+                    case NONE -> Mono.<Void>empty();
+                })
+                .timeout(LIMIT, context.time().scheduler());
+    }
+
+    private Place place(BrokerMessage message) {
+        ComponentHandle<MessageBroker> handle = handle();
+        return place(handle == null ? null : handle.ifReady(), message);
+    }
+
+    private static Place place(@Nullable MessageBroker broker, BrokerMessage message) {
+        Place place = OwnDeadLetters.placeOf(broker);
+        // A dead letter is kept already, and a subscriber of that topic would get each copy again.
+        return place == Place.TOPIC && DeadLetterMetadata.isDeadLetter(message.metadata()) ? Place.NONE : place;
+    }
+
+    private @Nullable ComponentHandle<MessageBroker> handle() {
+        return context.components().find(MessageBroker.class, subscription.pubsub());
+    }
+
+    /** Not through the publisher, because the scopes of topics apply to what the application names. */
+    private static Mono<Void> addToOwnTopic(MessageBroker broker, String topicPrefix, BrokerMessage letter) {
+        String topic = topicPrefix + OwnDeadLetters.TOPIC;
+        return broker.createGroup(topic, Subscription.DEAD_LETTER_GROUP)
+                .then(Mono.defer(() -> broker.publish(new BrokerMessage(topic, letter.data(), letter.metadata()))));
     }
 
     /** Lets the broker keep the dead letters. Never fails, because the subscription works without. */
@@ -45,7 +110,7 @@ final class DeadLetters {
         String topic = topicPrefix + subscription.deadLetterTopic();
         return isEnabled()
                 ? broker.createGroup(topic, Subscription.DEAD_LETTER_GROUP)
-                        .timeout(LIMIT, time.scheduler())
+                        .timeout(LIMIT, context.time().scheduler())
                         .onErrorResume(error -> {
                             LOG.warn("The messages of topic {} are not kept: {}", topic, ErrorMessages.of(error));
                             return Mono.empty();

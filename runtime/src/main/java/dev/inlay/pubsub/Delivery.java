@@ -6,6 +6,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.message.MessageHeaders;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -29,13 +30,12 @@ final class Delivery implements MessageBroker.MessageHandler {
     private final DeadLetters deadLetters;
     private final BooleanSupplier isStopping;
     private final boolean isRaw;
-    private final boolean dropsInvalid;
     private final boolean skipsFailedRules;
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
-     * @param dropsInvalid whether an event that cannot be routed is dropped. Otherwise it is delivered again, as by Dapr
-     * @param skipsFailedRules whether a rule that cannot be evaluated leaves the event to the next route
+     * @param skipsFailedRules whether a rule that cannot be evaluated leaves the event to the next route, also if
+     *     the event could be kept as a dead letter
      */
     Delivery(
             Subscription subscription,
@@ -43,7 +43,6 @@ final class Delivery implements MessageBroker.MessageHandler {
             EventSender sender,
             DeadLetters deadLetters,
             BooleanSupplier isStopping,
-            boolean dropsInvalid,
             boolean skipsFailedRules) {
         this.subscription = subscription;
         this.rules = new RoutingRules(subscription.routes());
@@ -51,7 +50,6 @@ final class Delivery implements MessageBroker.MessageHandler {
         this.sender = sender;
         this.deadLetters = deadLetters;
         this.isStopping = isStopping;
-        this.dropsInvalid = dropsInvalid;
         this.skipsFailedRules = skipsFailedRules;
         this.isRaw = Boolean.parseBoolean(subscription.metadata().get(EventEnvelope.RAW_PAYLOAD));
     }
@@ -62,7 +60,6 @@ final class Delivery implements MessageBroker.MessageHandler {
             return Mono.empty();
         }
         return Mono.defer(() -> deliver(message))
-                .map(DeliveryStatus::rejection)
                 .onErrorResume(error -> {
                     LOG.warn(
                             "The application did not accept a message of topic {} in {}: {}",
@@ -71,10 +68,13 @@ final class Delivery implements MessageBroker.MessageHandler {
                             ErrorMessages.of(error));
                     // An application that is ending has not rejected the message.
                     return deadLetters.isEnabled() && !isStopping.getAsBoolean()
-                            ? Mono.just(ErrorMessages.of(error))
+                            ? Mono.just(DeliveryStatus.rejected(ErrorMessages.of(error)))
                             : Mono.error(error);
                 })
-                .flatMap(rejection -> rejection.isEmpty() ? Mono.empty() : deadLetters.add(message, rejection));
+                .filter(status -> !status.rejection().isEmpty())
+                .flatMap(status -> status.isUndeliverable()
+                        ? deadLetters.addUndeliverable(message, status.rejection())
+                        : deadLetters.add(message, status.rejection()));
     }
 
     private Mono<DeliveryStatus> deliver(BrokerMessage message) {
@@ -86,31 +86,47 @@ final class Delivery implements MessageBroker.MessageHandler {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }
-            path = rules.path(event::toRoutedJson, skipsFailedRules);
-        } catch (CodecException | IllegalArgumentException invalid) {
-            // No attempt makes such a message readable, and it would hold up the messages behind it for ever.
-            boolean isUnreadable = invalid instanceof CodecException;
-            if (isUnreadable || dropsInvalid) {
-                String cure = isUnreadable
-                        ? " (cure: the metadata rawPayload=true of the subscription, if it has no CloudEvent)"
-                        : "";
-                String reason = ErrorMessages.of(invalid) + cure;
-                // The message of a parser quotes the payload.
-                LOG.warn(
-                        "A message of topic {} in {} is not delivered again: {}{}",
-                        message.topic(),
-                        subscription.pubsub(),
-                        isUnreadable ? "it is no valid CloudEvent" + cure : reason,
-                        deadLetters.isEnabled()
-                                ? ""
-                                : "; it is dropped, because the subscription has no deadLetterTopic");
-                return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.rejected(reason)));
-            }
-            return notSent(message, MessageHeaders.empty(), Mono.error(invalid));
+            path = route(message, event);
+        } catch (CodecException unreadable) {
+            String cure = " (cure: the metadata rawPayload=true of the subscription, if it has no CloudEvent)";
+            // The message of a parser quotes the payload, so it is not logged.
+            return undeliverable(message, ErrorMessages.of(unreadable) + cure, "it is no valid CloudEvent" + cure);
+        } catch (IllegalArgumentException invalid) {
+            return undeliverable(message, ErrorMessages.of(invalid), ErrorMessages.of(invalid));
         }
         return path == null
                 ? notSent(message, event.trace(), Mono.just(NO_ROUTE))
                 : sender.send(new ReceivedEvent(subscription.pubsub(), message, event, isRaw, path));
+    }
+
+    /** An event that would be lost because a rule fails goes to the next route instead. */
+    private @Nullable String route(BrokerMessage message, EventEnvelope event) {
+        try {
+            return rules.path(event::toRoutedJson, skipsFailedRules);
+        } catch (IllegalArgumentException failure) {
+            if (skipsFailedRules || deadLetters.keepsUndeliverable(message)) {
+                throw failure;
+            }
+            String next = rules.path(event::toRoutedJson, true);
+            LOG.warn(
+                    "An event of topic {} in {} takes the next route, {}, because the subscription has no deadLetterTopic: {}",
+                    message.topic(),
+                    subscription.pubsub(),
+                    next,
+                    ErrorMessages.of(failure));
+            return next;
+        }
+    }
+
+    /** Each attempt would fail in the same way, and the message would hold up those behind it for ever. */
+    private Mono<DeliveryStatus> undeliverable(BrokerMessage message, String reason, String logged) {
+        LOG.warn(
+                "A message of topic {} in {} is not delivered again: {}; {}",
+                message.topic(),
+                subscription.pubsub(),
+                logged,
+                deadLetters.fateOfUndeliverable(message));
+        return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.undeliverable(reason)));
     }
 
     /** Counts an event that the application does not get. */

@@ -39,15 +39,12 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
     }
 
     private MessageHandler handler(Subscription subscription, EventSender sender, BooleanSupplier isStopping) {
-        boolean isHandledHere = receiver instanceof AppReceiver application
-                && application.handlers().containsAll(subscription);
         boolean isOfMethods =
                 receiver instanceof AppReceiver methods && methods.handlers().isRegistered(subscription);
-        return new Delivery(
-                subscription, context, sender, deadLetters(subscription), isStopping, isHandledHere, isOfMethods);
+        return new Delivery(subscription, context, sender, deadLetters(subscription), isStopping, isOfMethods);
     }
 
     DeadLetters deadLetters(Subscription subscription) {
-        return new DeadLetters(subscription, publisher, context.time());
+        return new DeadLetters(subscription, publisher, context);
     }
 }

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param metricLabels {@code process_status} and {@code status} of Dapr's metrics
  * @param rejection why the event belongs to the dead letters; empty if it does not
+ * @param isUndeliverable whether the message could not be read or routed, so that the application has not seen it
  */
-record DeliveryStatus(List<String> metricLabels, String rejection) {
+record DeliveryStatus(List<String> metricLabels, String rejection, boolean isUndeliverable) {
 
-    static final DeliveryStatus SUCCESS = new DeliveryStatus(List.of("success", "success"), "");
+    static final DeliveryStatus SUCCESS = new DeliveryStatus(List.of("success", "success"), "", false);
 
     /** The application does not have the method of gRPC for events. */
-    static final DeliveryStatus UNIMPLEMENTED = new DeliveryStatus(List.of("drop", "drop"), "");
+    static final DeliveryStatus UNIMPLEMENTED = new DeliveryStatus(List.of("drop", "drop"), "", false);
 
     static final DeliveryStatus NOT_FOUND = rejected("the application responded with status 404");
 
@@ -24,12 +25,17 @@ record DeliveryStatus(List<String> metricLabels, String rejection) {
 
     /** The application does not want the event, or no route matches. */
     static DeliveryStatus dropped(String reason) {
-        return new DeliveryStatus(List.of("drop", "success"), reason);
+        return new DeliveryStatus(List.of("drop", "success"), reason, false);
     }
 
     /** The event cannot be delivered, now or later. */
     static DeliveryStatus rejected(String reason) {
-        return new DeliveryStatus(List.of("drop", "drop"), reason);
+        return new DeliveryStatus(List.of("drop", "drop"), reason, false);
+    }
+
+    /** The message cannot be read or routed. */
+    static DeliveryStatus undeliverable(String reason) {
+        return new DeliveryStatus(List.of("drop", "drop"), reason, true);
     }
 
     /** The labels {@code process_status} and {@code status} of Dapr's metrics. */

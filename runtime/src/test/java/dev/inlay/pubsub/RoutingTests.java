@@ -41,6 +41,32 @@ class RoutingTests extends PubsubFixture {
     }
 
     @Test
+    void an_event_for_which_a_rule_fails_takes_the_next_route_if_it_cannot_be_kept() throws IOException {
+        start(
+                "",
+                SUBSCRIPTION
+                        .replace("event.type == \"cancelled\"", "event.data.rush")
+                        .replace("deadLetterTopic: rejected", ""));
+
+        publish("orders", Map.of("number", 1), PublishOptions.DEFAULT);
+
+        await().atMost(LIMIT).until(() -> requests.size() == 1);
+        assertThat(requests.get(0)).startsWith("placed ");
+    }
+
+    @Test
+    void an_event_that_no_route_takes_after_a_rule_has_failed_is_not_delivered_again() throws IOException {
+        responses.put("dapr/subscribe", """
+                [{"pubsubname":"pubsub","topic":"orders","routes":{"rules":[{"match":"event.data.rush","path":"/rush"}]}}]
+                """);
+        start("", "");
+
+        runtime().client(TopicRegistry.class).direct().blocking().publish("pubsub", "orders", Map.of("number", 1));
+
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
     void an_event_for_which_the_rule_of_a_method_fails_goes_to_the_method_without_one() throws IOException {
         start("", "");
         TopicRegistry registry = runtime().client(TopicRegistry.class);

@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.component.Failover;
@@ -546,14 +548,21 @@ public abstract class MessageBrokerKit implements ComponentRules {
                 });
             }
 
-            for (String invalid : List.of("", "21.5", "ON", "[1]", "{\"data\":")) {
-                await(broker().publish(ofDevice(topic, invalid)));
+            List<String> invalid = List.of("", "21.5", "ON", "[1]", "{\"data\":");
+            for (String text : invalid) {
+                await(broker().publish(ofDevice(topic, text)));
             }
             for (String each : topics) {
                 await(broker().publish(ofDevice(each, "{\"data\":\"later in " + each + ".\"}")));
             }
 
             eventually(() -> assertThat(topics).allMatch(each -> application.count("later in " + each + ".") > 0));
+            if (OwnDeadLetters.placeOf(broker()) == OwnDeadLetters.Place.TOPIC) {
+                assertThat(await(broker().peek(OwnDeadLetters.TOPIC, Subscription.DEAD_LETTER_GROUP, 100)
+                                .map(letter -> text(letter))
+                                .collectList()))
+                        .containsAll(invalid);
+            }
         }
     }
 

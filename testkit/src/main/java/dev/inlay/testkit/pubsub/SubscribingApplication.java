@@ -11,6 +11,7 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -72,7 +73,7 @@ final class SubscribingApplication implements AutoCloseable {
     }
 
     /** Keeps the runtime from initializing and closing the broker. */
-    private record Borrowed(MessageBroker broker) implements MessageBroker {
+    private record Borrowed(MessageBroker broker) implements MessageBroker, OwnDeadLetters {
 
         @Override
         public Mono<Void> publish(BrokerMessage message) {
@@ -82,6 +83,16 @@ final class SubscribingApplication implements AutoCloseable {
         @Override
         public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
             return broker.subscribe(request, handler);
+        }
+
+        @Override
+        public Mono<Void> createGroup(String topic, String group) {
+            return broker.createGroup(topic, group);
+        }
+
+        @Override
+        public Place undeliverablePlace() {
+            return OwnDeadLetters.placeOf(broker);
         }
 
         @Override

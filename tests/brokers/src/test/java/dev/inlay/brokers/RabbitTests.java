@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Connection;
 import dev.inlay.component.internal.Outages;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -127,6 +129,22 @@ class RabbitTests extends RabbitFixture {
         eventually(() -> assertThat(received).containsExactly("0", "1", "2"));
         eventually(() ->
                 assertThat(await(broker.countWaiting("letters", "dlq-shop"))).isEqualTo(1));
+    }
+
+    @Test
+    void a_message_that_is_no_event_goes_to_the_dead_letters_although_failures_are_requeued() {
+        MessageBroker broker = open(Map.of("enableDeadLetter", "true", "requeueInFailure", "true"));
+        await(broker.createGroup("unreadable", "shop"));
+        subscribe(
+                broker,
+                new SubscribeRequest("unreadable", "shop", Map.of(), 1, Mono.never()),
+                message -> Mono.error(new UndeliverableException()));
+
+        await(broker.publish(message("unreadable", "21.5", "same")));
+
+        assertThat(OwnDeadLetters.placeOf(broker)).isEqualTo(OwnDeadLetters.Place.SERVER);
+        eventually(() ->
+                assertThat(await(broker.countWaiting("unreadable", "dlq-shop"))).isEqualTo(1));
     }
 
     @Test

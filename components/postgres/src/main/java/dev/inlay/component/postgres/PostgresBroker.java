@@ -2,6 +2,7 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -25,7 +26,7 @@ import reactor.util.retry.Retry;
  * notifications, which all subscriptions get on one connection; as a notification can be lost with its connection, members also look
  * from time to time.
  */
-final class PostgresBroker implements MessageBroker {
+final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresBroker.class);
 
@@ -186,6 +187,11 @@ final class PostgresBroker implements MessageBroker {
 
     private String groupOrOwn(String group) {
         return group.isEmpty() ? ownGroup : group;
+    }
+
+    @Override
+    public Place undeliverablePlace() {
+        return Place.TOPIC;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.inlay.component.rabbitmq;
 
 import dev.inlay.component.rabbitmq.Unsettled.Entry;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.DeliverySettings;
@@ -96,6 +97,10 @@ final class Handling implements EventSource<Entry> {
 
     @Override
     public AfterFailure failed(Entry entry, Throwable error) {
+        if (error instanceof UndeliverableException) {
+            settle.accept(entry, Settlement.REJECT);
+            return AfterFailure.SKIP;
+        }
         if (isStopping || afterFailure == Settlement.REQUEUE) {
             entry.failed();
             return AfterFailure.RETRY;

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Envelope;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
@@ -26,7 +27,7 @@ import reactor.core.publisher.Mono;
  * <p>Publishers and subscribers have a connection each: when the server is short of memory, it does not read from those that
  * publish, and could not be told either that messages are settled.
  */
-final class RabbitBroker implements MessageBroker {
+final class RabbitBroker implements MessageBroker, OwnDeadLetters {
 
     private static final Logger LOG = LoggerFactory.getLogger(RabbitBroker.class);
 
@@ -66,6 +67,12 @@ final class RabbitBroker implements MessageBroker {
                         displayName);
             }
         });
+    }
+
+    /** Without {@code enableDeadLetter}, a policy of the server can keep what is rejected. */
+    @Override
+    public Place undeliverablePlace() {
+        return settings.hasDeadLetters() || settings.afterFailure() == Settlement.REJECT ? Place.SERVER : Place.NONE;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.inlay.component.sqlite.internal.BatchedDatabase;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
@@ -26,7 +27,7 @@ import reactor.core.publisher.Sinks;
  * A broker in a SQLite file, for the applications of one machine. Applications look for messages of others ten times a
  * second. A message is kept until every consumer group of its topic has handled it.
  */
-final class SqliteBroker implements MessageBroker {
+final class SqliteBroker implements MessageBroker, OwnDeadLetters {
 
     private static final Logger LOG = LoggerFactory.getLogger(SqliteBroker.class);
 
@@ -82,6 +83,11 @@ final class SqliteBroker implements MessageBroker {
                     LOG.warn("Old messages in {} stay: {}", address(), ErrorMessages.of(error));
                     return Mono.empty();
                 });
+    }
+
+    @Override
+    public Place undeliverablePlace() {
+        return Place.TOPIC;
     }
 
     @Override

@@ -1,14 +1,8 @@
 package dev.inlay.state.internal;
 
-import dev.inlay.codec.CodecException;
-import dev.inlay.codec.JsonText;
-import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQuery.Compare;
 import dev.inlay.state.StateQuery.Operator;
-import dev.inlay.state.StoreGetResult;
-import dev.inlay.state.StoredValue;
 import java.time.Instant;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +33,15 @@ public final class QueryTimes {
     public static @Nullable Bound bound(Compare condition) {
         if (condition.operator() == Operator.EQ
                 || condition.operator() == Operator.NEQ
-                || !(operand(condition.value()) instanceof String text)
-                || !TIMESTAMP.matcher(text).matches()) {
+                || !(operand(condition.value()) instanceof String text)) {
+            return null;
+        }
+        return bound(text);
+    }
+
+    /** Null if the text is no timestamp. */
+    static @Nullable Bound bound(String text) {
+        if (!TIMESTAMP.matcher(text).matches()) {
             return null;
         }
         String second = text.substring(0, SECOND_LENGTH);
@@ -59,29 +60,5 @@ public final class QueryTimes {
         }
         String fraction = text.substring(SECOND_LENGTH + 1).replace("Z", "");
         return text.substring(0, SECOND_LENGTH) + "." + fraction + "0".repeat(9 - fraction.length()) + "Z";
-    }
-
-    /**
-     * Whether a page that was sorted as text has a timestamp at a sort key, and must be sorted by time instead. No index on the
-     * key serves that order, so stores do not begin with it.
-     */
-    public static boolean needsTimeOrder(StateQuery query, List<StoreGetResult> page) {
-        return query.sort().stream()
-                .anyMatch(sort -> page.stream().anyMatch(item -> hasTimestamp(item.value(), sort.key())));
-    }
-
-    private static boolean hasTimestamp(@Nullable StoredValue stored, String key) {
-        byte[] json = stored == null ? null : stored.value().bytes();
-        String[] path = key.split("\\.", -1);
-        try {
-            for (int i = 0; json != null && i < path.length; i++) {
-                json = JsonText.fields(json).get(path[i]);
-            }
-            return json != null
-                    && json[0] == '"'
-                    && TIMESTAMP.matcher(JsonText.text(json)).matches();
-        } catch (CodecException notAnObject) {
-            return false;
-        }
     }
 }

@@ -20,6 +20,7 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,36 @@ interface QueryRules extends StateRules {
         assertThat(query(null, List.of(new Sort("city", true)), 2, null).items())
                 .map(StoreGetResult::key)
                 .containsExactly(all.get(6), all.get(5));
+    }
+
+    @Test
+    default void timestamps_are_sorted_by_time_across_pages_that_end_within_a_second() {
+        underTest().requires(StateFeature.QUERY_API);
+        List<String> all = new ArrayList<>();
+        for (int age = 1; age <= 2; age++) {
+            for (String second : List.of("00", "00.1", "00.12", "00.123", "01", "01.5", "02")) {
+                String name = "t" + (99 - all.size());
+                writePerson(name, "2025-03-01T10:00:" + second + "Z", age);
+                all.add("app||" + name);
+            }
+        }
+
+        assertThat(pagesOfTwo(List.of(new Sort("age", false), new Sort("city", false))))
+                .isEqualTo(all);
+        Collections.reverse(all);
+        assertThat(pagesOfTwo(List.of(new Sort("age", true), new Sort("city", true))))
+                .isEqualTo(all);
+    }
+
+    private List<String> pagesOfTwo(List<Sort> sort) {
+        List<String> found = new ArrayList<>();
+        String token = null;
+        do {
+            StateQueryResult page = query(null, sort, 2, token);
+            page.items().forEach(item -> found.add(item.key()));
+            token = page.items().isEmpty() ? null : page.token();
+        } while (token != null && found.size() < 100);
+        return found;
     }
 
     private void writePeople() {

@@ -9,12 +9,14 @@ import dev.inlay.state.StateQuery.And;
 import dev.inlay.state.StateQuery.Compare;
 import dev.inlay.state.StateQuery.Filter;
 import dev.inlay.state.StateQuery.In;
-import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.internal.QueryTimes;
+import dev.inlay.state.internal.TimeOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonType;
@@ -32,6 +34,7 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
 
     private static final Bson ALL = Filters.type(StateDocuments.ID, BsonType.STRING);
     private static final Bson NONE = Filters.in(StateDocuments.ID, List.of());
+    private static final Pattern ARRAY_INDEX = Pattern.compile("\\.\\d+(\\.|$)");
 
     /** @throws StateStoreException if the query is malformed */
     static MongoQuery of(StateQuery query) {
@@ -46,56 +49,57 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
                 offset(query.token()));
     }
 
+    /** The filter for the documents of the query that are in one of these seconds. */
+    Bson within(List<TimeOrder.Second> seconds) {
+        return Filters.and(
+                filter, Filters.or(seconds.stream().map(MongoQuery::inSecond).toList()));
+    }
+
+    private static Bson inSecond(TimeOrder.Second second) {
+        String path = path(second.key());
+        List<Bson> conditions = new ArrayList<>(List.of(
+                Filters.gte(path, second.time().low()),
+                Filters.lte(path, second.time().high())));
+        second.equal().forEach((key, json) -> {
+            RawValue value = JsonToBson.convert(json.getBytes(StandardCharsets.UTF_8), StateDocuments.MAX_SIZE);
+            if (value != null) {
+                conditions.add(Filters.eq(path(key), value.decoded()));
+            }
+        });
+        return Filters.and(conditions);
+    }
+
     /**
-     * The query as a pipeline that sorts timestamps by time.
+     * The query as a pipeline that sorts the timestamps of a window by time.
      *
      * @param limit 0 for none
      */
-    List<Bson> sortedByTime(int limit) {
+    List<Bson> sortedByTime(TimeOrder.Window window, int limit) {
         Document keys = new Document();
         BsonDocument order = new BsonDocument();
         sort.forEach((path, direction) -> {
-            String name = "_sort" + keys.size();
-            keys.append(name, padded(path));
-            order.append(name, direction);
+            if (ARRAY_INDEX.matcher(path).find()) {
+                // An expression would take the index for the name of a field.
+                order.append(path, direction);
+            } else {
+                String name = "_sort" + keys.size();
+                keys.append(name, MongoTimes.sortKey(path, direction.asInt32().getValue() < 0));
+                order.append(name, direction);
+            }
         });
-        List<Bson> stages = new ArrayList<>(List.of(
-                Aggregates.match(filter),
-                new Document("$addFields", keys),
-                Aggregates.sort(order),
-                Aggregates.skip(offset)));
-        if (limit > 0) {
-            stages.add(Aggregates.limit(limit));
-        }
+        List<Bson> stages = new ArrayList<>(List.of(Aggregates.match(filter), Aggregates.sort(sort)));
+        addRange(stages, window.start(), window.size());
+        stages.add(new Document("$addFields", keys));
+        stages.add(Aggregates.sort(order));
+        addRange(stages, window.pageStart(), limit);
         return stages;
     }
 
-    /** Only the operand's own second needs an expression. The ranges let an index serve the query. */
-    private static Bson timeCondition(Compare compare, String operator, QueryTimes.Bound time) {
-        String path = path(compare.key());
-        boolean isLater = compare.operator() == Operator.GT || compare.operator() == Operator.GTE;
-        return Filters.or(
-                isLater ? Filters.gt(path, time.high()) : Filters.lt(path, time.low()),
-                Filters.and(
-                        Filters.gte(path, time.low()),
-                        Filters.lte(path, time.high()),
-                        Filters.expr(call(operator, padded(path), time.padded()))));
-    }
-
-    /** As {@link QueryTimes#padded}. */
-    private static Document padded(String path) {
-        String field = "$" + path;
-        Document text = call("$cond", call("$eq", call("$type", field), "string"), field, "");
-        Document isTimestamp =
-                new Document("$regexMatch", new Document("input", text).append("regex", QueryTimes.PATTERN));
-        Document fraction =
-                new Document("$rtrim", new Document("input", call("$substrCP", text, 20, 10)).append("chars", "Z"));
-        Document nineDigits = call("$substrCP", call("$concat", fraction, "000000000"), 0, 9);
-        return call("$cond", isTimestamp, call("$concat", call("$substrCP", text, 0, 19), ".", nineDigits, "Z"), field);
-    }
-
-    private static Document call(String operator, Object... arguments) {
-        return new Document(operator, List.of(arguments));
+    private static void addRange(List<Bson> stages, long start, long size) {
+        stages.add(new Document("$skip", start));
+        if (size > 0) {
+            stages.add(new Document("$limit", size));
+        }
     }
 
     private static int offset(@Nullable String token) {
@@ -121,7 +125,7 @@ record MongoQuery(Bson filter, BsonDocument sort, int offset) {
                     };
             QueryTimes.Bound time = QueryTimes.bound(compare);
             if (time != null) {
-                return timeCondition(compare, operator, time);
+                return MongoTimes.condition(path(compare.key()), compare.operator(), time);
             }
             return new BsonDocument(path(compare.key()), new BsonDocument(operator, operand(compare.value())));
         }

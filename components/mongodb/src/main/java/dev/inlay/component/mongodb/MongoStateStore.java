@@ -4,6 +4,7 @@ import static dev.inlay.component.mongodb.StateDocuments.ID;
 import static dev.inlay.component.mongodb.StateFilters.alive;
 
 import com.mongodb.WriteConcern;
+import com.mongodb.client.model.CountOptions;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.IndexOptions;
 import com.mongodb.client.model.Indexes;
@@ -29,7 +30,7 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.state.internal.QueryTimes;
+import dev.inlay.state.internal.TimeOrder;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -163,6 +164,11 @@ final class MongoStateStore implements StateStore {
         return collection.find(filter).maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    private Mono<Long> count(MongoCollection<RawBsonDocument> collection, Bson filter) {
+        return Mono.from(collection.countDocuments(
+                filter, new CountOptions().maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS)));
+    }
+
     private static Mono<List<StoreGetResult>> results(Publisher<RawBsonDocument> documents) {
         return BulkLimits.collectIfResponse(Flux.from(documents).map(MongoStateStore::result), result -> {
             StoredValue stored = result.value();
@@ -190,12 +196,13 @@ final class MongoStateStore implements StateStore {
                             .sort(search.sort())
                             .skip(search.offset())
                             .limit(fetched))
-                    .flatMap(items -> QueryTimes.needsTimeOrder(query, items)
-                            ? results(collection
-                                    .aggregate(search.sortedByTime(fetched))
+                    .flatMap(page -> TimeOrder.window(
+                                    query, search.offset(), page, seconds -> count(collection, search.within(seconds)))
+                            .flatMap(window -> results(collection
+                                    .aggregate(search.sortedByTime(window, fetched))
                                     .allowDiskUse(true)
-                                    .maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS))
-                            : Mono.just(items))
+                                    .maxTime(metadata.timeout().toMillis(), TimeUnit.MILLISECONDS)))
+                            .defaultIfEmpty(page))
                     .map(items -> limit > 0 && items.size() > limit
                             ? new StateQueryResult(
                                     items.subList(0, limit), Long.toString((long) search.offset() + limit), Map.of())

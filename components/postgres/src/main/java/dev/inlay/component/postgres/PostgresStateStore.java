@@ -22,8 +22,8 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.JoinableStore;
-import dev.inlay.state.internal.QueryTimes;
 import dev.inlay.state.internal.SqlTransaction;
+import dev.inlay.state.internal.TimeOrder;
 import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -228,12 +230,12 @@ final class PostgresStateStore implements StateStore, JoinableStore {
             return StateStore.super.query(query);
         }
         return Mono.defer(() -> {
-            QueryStatement statement = QueryStatement.of(table, query, false);
+            QueryStatement statement = QueryStatement.of(table, query);
             int limit = query.limit();
-            Mono<List<StoreGetResult>> found = search(statement.sql())
-                    .flatMap(items -> QueryTimes.needsTimeOrder(query, items)
-                            ? search(QueryStatement.of(table, query, true).sql())
-                            : Mono.just(items));
+            Mono<List<StoreGetResult>> found = search(statement.sortedAsText()).flatMap(page -> TimeOrder.window(
+                            query, statement.offset(), page, seconds -> count(statement.count(seconds)))
+                    .flatMap(window -> search(statement.sortedByTime(window)))
+                    .defaultIfEmpty(page));
             return reported(StateError.QUERY, found)
                     .map(items -> limit > 0 && items.size() > limit
                             ? new StateQueryResult(
@@ -243,14 +245,23 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private Mono<List<StoreGetResult>> search(String sql) {
+        return search(sql, this::result, PostgresStateStore::sizeOf);
+    }
+
+    private Mono<Long> count(String sql) {
+        return search(sql, row -> Objects.requireNonNull(row.get(0, Long.class)), any -> Long.BYTES)
+                .map(rows -> rows.get(0));
+    }
+
+    private <T> Mono<List<T>> search(String sql, Function<Readable, T> read, ToLongFunction<T> size) {
         if (connection.isInTransaction()) {
-            return connection.query(sql, this::result);
+            return connection.query(sql, read);
         }
         return database.inConnection(own -> BulkLimits.collectIfResponse(
                 Flux.from(own.createStatement("set local enable_seqscan = on; " + sql)
                                 .execute())
-                        .concatMap(each -> each.map(this::result)),
-                PostgresStateStore::sizeOf));
+                        .concatMap(each -> each.map(read)),
+                size));
     }
 
     private static long sizeOf(StoreGetResult result) {

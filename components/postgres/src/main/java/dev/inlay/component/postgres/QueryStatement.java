@@ -10,7 +10,9 @@ import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateQuery.Or;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.internal.QueryTimes;
+import dev.inlay.state.internal.TimeOrder;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,32 +20,73 @@ import java.util.stream.Stream;
  * A query of Dapr's API as SQL for a table of v1. It has literals instead of parameters: an index on {@code value->>'city'} only serves a
  * statement with that text, and the driver would keep a prepared statement for every form of query.
  *
- * @param sql returns the columns of {@link StateStatements#selectAll}, and one row more than the limit if there is a further page
  * @param offset the rows on earlier pages
  */
-record QueryStatement(String sql, long offset) {
+record QueryStatement(StateTable table, StateQuery query, long offset) {
 
-    /**
-     * @param byTime whether timestamps are sorted by time, and not as text
-     * @throws StateStoreException if the query is malformed
-     */
-    static QueryStatement of(StateTable table, StateQuery query, boolean byTime) {
-        StateLayout layout = table.layout();
-        long offset = offset(query);
-        Filter filter = query.filter();
-        String order = query.sort().stream()
-                .map(sort ->
-                        (byTime ? paddedJson(sort.key()) : json(sort.key())) + (sort.descending() ? " desc, " : ", "))
-                .collect(Collectors.joining());
-        return new QueryStatement(
-                "select " + layout.content + ", " + layout.isBinary + ", " + layout.etag
-                        + ", t." + layout.expiry + ", t.key from " + table.name() + " t where " + layout.isAlive()
-                        + (filter == null ? "" : " and " + condition(filter)) + " order by " + order + "t.key"
-                        + (query.limit() > 0 ? " limit " + (query.limit() + 1L) : "") + " offset " + offset,
-                offset);
+    /** @throws StateStoreException if the token is malformed. The methods throw it for other parts of the query */
+    static QueryStatement of(StateTable table, StateQuery query) {
+        return new QueryStatement(table, query, offsetOf(query));
     }
 
-    private static long offset(StateQuery query) {
+    /** Returns the columns of {@link StateStatements#selectAll}, and one row more than the limit if there is a further page. */
+    String sortedAsText() {
+        return select() + matching() + order(QueryStatement::json) + range(offset, pageSize());
+    }
+
+    /** The same page, with timestamps in the order of time. */
+    String sortedByTime(TimeOrder.Window window) {
+        return select() + " from " + table.name() + " t where t.key in (select t.key" + matching()
+                + order(QueryStatement::json) + range(window.start(), window.size()) + ")"
+                + order(QueryStatement::paddedJson) + range(window.pageStart(), pageSize());
+    }
+
+    /** Compares JSON as the sort does, so that the same index serves both. */
+    String count(List<TimeOrder.Second> seconds) {
+        return "select count(*)" + matching() + " and "
+                + joined(seconds.stream().map(QueryStatement::within), " or ", "false");
+    }
+
+    private static String within(TimeOrder.Second second) {
+        String earlier = second.equal().entrySet().stream()
+                .map(entry -> json(entry.getKey()) + " = " + literal(entry.getValue()) + "::jsonb and ")
+                .collect(Collectors.joining());
+        return earlier + json(second.key()) + " between "
+                + jsonText(second.time().low()) + " and "
+                + jsonText(second.time().high());
+    }
+
+    private static String jsonText(String time) {
+        return literal('"' + time + '"') + "::jsonb";
+    }
+
+    private String select() {
+        StateLayout layout = table.layout();
+        return "select " + layout.content + ", " + layout.isBinary + ", " + layout.etag + ", t." + layout.expiry
+                + ", t.key";
+    }
+
+    private String matching() {
+        Filter filter = query.filter();
+        return " from " + table.name() + " t where " + table.layout().isAlive()
+                + (filter == null ? "" : " and " + condition(filter));
+    }
+
+    private String order(UnaryOperator<String> expression) {
+        return query.sort().stream()
+                .map(sort -> expression.apply(sort.key()) + (sort.descending() ? " desc, " : ", "))
+                .collect(Collectors.joining("", " order by ", "t.key"));
+    }
+
+    private long pageSize() {
+        return query.limit() > 0 ? query.limit() + 1L : 0;
+    }
+
+    private static String range(long start, long size) {
+        return (size > 0 ? " limit " + size : "") + " offset " + start;
+    }
+
+    private static long offsetOf(StateQuery query) {
         String token = query.token();
         if (token == null || token.isEmpty()) {
             return 0;

@@ -38,6 +38,7 @@ import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -263,6 +264,64 @@ class MongoReplicaSetTests extends StateStoreKit {
                 new Compare(Operator.EQ, "a..b", 1))) {
             assertThat(failureOf(query(refused))).hasMessageContaining("the query");
         }
+    }
+
+    @Test
+    void timestampsInArraysAreComparedByTime() {
+        save("a", "{\"stops\":[{\"at\":\"2025-03-01T10:00:00Z\"},{\"at\":\"2025-03-01T10:00:00.750Z\"}]}");
+        save("b", "{\"stops\":[{\"at\":\"2025-03-01T10:00:00.500Z\"}]}");
+        String half = "2025-03-01T10:00:00.5Z";
+
+        assertThat(found(new Compare(Operator.GT, "stops.at", half))).containsExactly("a");
+        assertThat(found(new Compare(Operator.LT, "stops.at", half))).containsExactly("a");
+        assertThat(found(new Compare(Operator.GTE, "stops.0.at", half))).containsExactly("b");
+        assertThat(found(new Compare(Operator.LTE, "stops.0.at", half))).containsExactly("a", "b");
+        assertThat(found(new Compare(Operator.GT, "stops.at", "2025-03-01T10:00:00.999999999Z")))
+                .isEmpty();
+    }
+
+    @Test
+    void timestampsAreSortedTogetherWithAnElementOfAnArray() {
+        save("a", "{\"ranks\":[2,0],\"at\":\"2025-03-01T10:00:00Z\"}");
+        save("b", "{\"ranks\":[1,5],\"at\":\"2025-03-01T10:00:00.500Z\"}");
+        save("c", "{\"ranks\":[1,7],\"at\":\"2025-03-01T10:00:00Z\"}");
+        List<StateQuery.Sort> sort = List.of(new StateQuery.Sort("ranks.0", false), new StateQuery.Sort("at", false));
+
+        assertThat(result(store().query(new StateQuery(null, sort, 0, null, Map.of())))
+                        .items())
+                .map(StoreGetResult::key)
+                .containsExactly("c", "b", "a");
+    }
+
+    @Test
+    void anIndexServesAQueryThatComparesAndSortsTimestamps() {
+        Instant start = Instant.parse("2025-03-01T10:00:00Z");
+        await(store().bulk(IntStream.range(0, 200)
+                .<StoreOperation>mapToObj(i -> set("k" + i, "{\"at\":\"" + start.plusMillis(500L * i) + "\"}"))
+                .toList()));
+        String index = all(server.documents().createIndex(BsonDocument.parse("{'value.at': 1, _id: 1}")))
+                .get(0);
+        Filter later = new Compare(Operator.GTE, "at", start.plusMillis(500));
+        server.command("daprStore", "{profile: 2}");
+        try {
+            StateQuery query = new StateQuery(later, List.of(new StateQuery.Sort("at", false)), 3, null, Map.of());
+
+            assertThat(result(store().query(query)).items())
+                    .map(StoreGetResult::key)
+                    .containsExactly("k1", "k2", "k3");
+        } finally {
+            server.command("daprStore", "{profile: 0}");
+            all(server.documents().dropIndex(index));
+        }
+        String profiled = "{count: 'system.profile', query: {op: {$ne: 'remove'}, docsExamined: {$gt: %d}}}";
+        assertThat(server.command("daprStore", profiled.formatted(0))
+                        .getNumber("n")
+                        .intValue())
+                .isPositive();
+        assertThat(server.command("daprStore", profiled.formatted(100))
+                        .getNumber("n")
+                        .intValue())
+                .isZero();
     }
 
     @Test

@@ -6,6 +6,8 @@ import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.binding.internal.Directions;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.internal.RejectedEventException;
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonText;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.event.EventHeaders;
@@ -111,8 +113,31 @@ record BindingReceivers(
                         return response.body().toBytes(context.maxBodySize()).onErrorReturn(NO_DATA);
                     }
                     response.body().release();
+                    if (isUnreadable(event, response.status())) {
+                        LOG.warn(
+                                "An event of a binding is not delivered again: it is no JSON object or array, and {} responded with status {}",
+                                route,
+                                response.status());
+                        return Mono.just(NO_DATA);
+                    }
                     return Mono.error(rejection(route, response.status()));
                 });
+    }
+
+    /**
+     * Whether Spring could not convert the data for a controller. A 400 for an object or array may be the controller's own
+     * response, by which it asks for the event again.
+     */
+    private boolean isUnreadable(BindingEvent event, int status) {
+        if (routes == null || (status != 400 && status != 415)) {
+            return false;
+        }
+        try {
+            byte first = JsonText.document(event.data())[0];
+            return first != '{' && first != '[';
+        } catch (CodecException notJson) {
+            return true;
+        }
     }
 
     private RejectedEventException rejection(String route, int status) {

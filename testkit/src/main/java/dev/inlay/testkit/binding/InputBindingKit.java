@@ -158,6 +158,24 @@ public abstract class InputBindingKit implements ComponentRules {
         assertThat(reader.end).isNotDone();
     }
 
+    /** Only the application knows what it can read, so a binding passes on all payloads, and forgets those that were handled. */
+    @Test
+    final void a_message_that_is_no_json_object_holds_up_no_later_event_and_does_not_come_back() throws Exception {
+        Reader reader = read(Mono::empty).awaitProbe();
+        List<String> sent = List.of("", "21.5", "ON", "[1]", "{\"data\":", "{\"later\":true}");
+
+        for (String text : sent) {
+            send(bytes(text));
+        }
+
+        eventually(() -> assertThat(reader.texts()).containsExactlyInAnyOrderElementsOf(sent));
+        reader.stop().awaitEnd();
+        reopen();
+        Reader next = read(Mono::empty).awaitProbe();
+        send(bytes("the next"));
+        eventually(() -> assertThat(next.texts()).containsExactly("the next"));
+    }
+
     @Test
     final void a_stop_waits_for_the_handler_and_acknowledges_its_event() throws Exception {
         Sinks.Empty<byte[]> response = Sinks.empty();

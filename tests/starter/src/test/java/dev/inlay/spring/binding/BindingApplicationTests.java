@@ -147,6 +147,11 @@ class BindingApplicationTests {
                             .block(LIMIT))
                     .asString(UTF_8)
                     .isEqualTo("tea Bern false");
+            // The controller requires a body, so no attempt could deliver this event.
+            assertThat(Objects.requireNonNull(read.get("orders"))
+                            .handle(new BindingEvent(new byte[0], Map.of()))
+                            .block(LIMIT))
+                    .isNull();
         }
     }
 

@@ -42,6 +42,8 @@ import reactor.core.scheduler.Schedulers;
             "inlay.components.orders.metadata.schedule=@every 100000h",
             "inlay.components.notes.type=bindings.cron",
             "inlay.components.notes.metadata.schedule=@every 100000h",
+            "inlay.components.returns.type=bindings.cron",
+            "inlay.components.returns.metadata.schedule=@every 100000h",
             "inlay.components.erp.type=bindings.http",
             "inlay.components.erp.metadata.url=http://127.0.0.1:1"
         })
@@ -82,6 +84,11 @@ class TestBindingsTests {
             CALLS.add(result.text() + " " + Schedulers.isInNonBlockingThread());
         }
 
+        @Binding("returns")
+        void returned(Order order) {
+            CALLS.add("returned " + order.amount());
+        }
+
         @Binding("notes")
         Mono<Void> note(String text) {
             return text.isEmpty()
@@ -119,6 +126,7 @@ class TestBindingsTests {
         bindings.deliver("orders", "no JSON");
         bindings.deliver("orders", new Order(0));
         bindings.deliver("notes", "");
+        bindings.deliver("returns", "");
 
         assertThat(CALLS).isEmpty();
     }

@@ -85,6 +85,16 @@ final class BindingMethod implements BindingRegistry.Handler {
                 .check(value)
                 .then(Mono.defer(() -> method.call(method.parameters().stream()
                         .map(type -> type == MessageHeaders.class ? metadata : value)
-                        .toArray())));
+                        .toArray())))
+                .onErrorMap(
+                        error -> value == null && isNullCheck(error),
+                        error -> new DropEventException(
+                                "it has no data, and its method has failed (cure: handle null)", error));
+    }
+
+    /** An empty message would hold up those behind it for ever at a method that does not expect one. */
+    private static boolean isNullCheck(Throwable error) {
+        Throwable cause = ErrorMessages.rootCause(error);
+        return cause instanceof NullPointerException || cause instanceof IllegalArgumentException;
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.binding;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
@@ -7,7 +8,7 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.inlay.InlayRuntime;
 import dev.inlay.app.AppHealth;
 import dev.inlay.binding.internal.BindingRegistry;
-import dev.inlay.binding.internal.ExactData;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.metadata.RuntimeMetadata;
@@ -107,14 +108,15 @@ class BindingClientTests extends BindingFixture {
     }
 
     @Test
-    void bytesAndObjectsReachTheBindingAsExactData() throws IOException {
+    void aBindingKnowsWhetherABeanHasPassedBytesAnObjectOrText() throws IOException {
         BlockingBindingClient client = client(binding("queue", "") + retries("outbound"));
-        responder = request ->
-                ExactData.ask(isExact -> Mono.just(new BindingResponse(new byte[isExact ? 1 : 0], Map.of())));
+        responder = request -> DataOrigin.ask(
+                origin -> Mono.just(new BindingResponse(origin.name().getBytes(UTF_8), Map.of())));
 
-        assertThat(client.invoke("queue", "create", new byte[] {1}).bytes()).hasSize(1);
-        assertThat(client.invoke("queue", "create", 1234).bytes()).hasSize(1);
-        assertThat(client.invoke("queue", "create", "dGVh").bytes()).isEmpty();
+        assertThat(client.invoke("queue", "create", new byte[] {1}).text()).isEqualTo("BYTES");
+        assertThat(client.invoke("queue", "create", 1234).text()).isEqualTo("JSON");
+        assertThat(client.invoke("queue", "create", "dGVh").text()).isEqualTo("TEXT");
+        assertThat(client.invoke("queue", "create", 'c').text()).isEqualTo("TEXT");
     }
 
     @Test

@@ -130,7 +130,10 @@ final class KafkaSecurity {
         options.forEach((name, value) -> login.append(' ')
                 .append(name)
                 .append("=\"")
-                .append(value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"))
+                .append(value.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r"))
                 .append('"'));
         properties.put(SaslConfigs.SASL_JAAS_CONFIG, login.append(';').toString());
     }

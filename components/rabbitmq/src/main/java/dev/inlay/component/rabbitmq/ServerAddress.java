@@ -12,9 +12,12 @@ import dev.inlay.time.internal.DetachedThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /** Reads the fields that say where the server is, and how to log in. */
@@ -73,7 +76,7 @@ final class ServerAddress {
                 factory.useSslProtocol(tls(metadata));
                 factory.enableHostnameVerification();
             }
-            factory.setUri(uri);
+            setAddress(factory, uri);
         } catch (GeneralSecurityException | URISyntaxException | IllegalArgumentException e) {
             throw invalidAddress(field);
         }
@@ -87,6 +90,28 @@ final class ServerAddress {
             factory.setSaslConfig(DefaultSaslConfig.EXTERNAL);
         }
         return factory;
+    }
+
+    /** The client would decode escapes as ASCII, and refuse a password with a colon. */
+    private static void setAddress(ConnectionFactory factory, URI uri)
+            throws GeneralSecurityException, URISyntaxException {
+        String login = uri.getRawUserInfo();
+        factory.setUri(login == null ? uri : new URI(uri.toString().replaceFirst(Pattern.quote(login + "@"), "")));
+        if (login != null) {
+            String[] parts = login.split(":", 2);
+            factory.setUsername(decoded(parts[0]));
+            if (parts.length == 2 && !parts[1].isEmpty()) {
+                factory.setPassword(decoded(parts[1]));
+            }
+        }
+        String path = uri.getRawPath();
+        if (path != null && path.length() > 1) {
+            factory.setVirtualHost(decoded(path.substring(1)));
+        }
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     private static URI uri(ComponentMetadata metadata, String field) {

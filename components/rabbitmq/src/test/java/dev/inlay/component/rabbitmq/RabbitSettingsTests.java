@@ -51,6 +51,18 @@ class RabbitSettingsTests {
     }
 
     @Test
+    void theAddressMayHaveAnyCharacters() {
+        ConnectionFactory connections =
+                ServerAddress.connections(MANIFEST.with("connectionString", "amqp://j%C3%BC:a:%C3%A4+@shop/b%C3%BCro")
+                        .context()
+                        .metadata());
+
+        assertThat(connections.getUsername()).isEqualTo("jü");
+        assertThat(connections.getPassword()).isEqualTo("a:ä+");
+        assertThat(connections.getVirtualHost()).isEqualTo("büro");
+    }
+
+    @Test
     void theAddressMayHaveFieldsOfItsOwn() {
         ConnectionFactory connections = ServerAddress.connections(MANIFEST.with("hostname", "shop:1234")
                 .with("username", "me")

@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
-import dev.inlay.binding.internal.ExactData;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.memory.BulkLimits;
 import dev.inlay.internal.text.QuotedText;
 import dev.inlay.time.Durations;
@@ -86,8 +87,12 @@ final class ObjectOperations {
         if (!settings.text("filePath").isEmpty()) {
             return uploads.file(request, key, contentType, () -> Path.of(settings.text("filePath")));
         }
-        return ExactData.ask(isExact ->
-                uploads.data(request, key, contentType, isExact ? request.data() : unquoted(request.data())));
+        boolean isEncoded = settings.flag("decodeBase64", request);
+        return DataOrigin.ask(origin -> uploads.data(
+                request,
+                key,
+                contentType,
+                origin == DataOrigin.TEXT || isEncoded ? unquoted(request.data()) : request.data()));
     }
 
     private static byte[] unquoted(byte[] data) {
@@ -121,12 +126,20 @@ final class ObjectOperations {
         String file = item.find("filePath");
         Mono<byte[]> data = get(request, item.text("key"));
         if (file == null) {
-            return data.map(bytes -> bytes.length == 0 ? Map.of() : Map.of("data", new String(bytes, UTF_8)));
+            return data.map(bytes -> bytes.length == 0 ? Map.of() : Map.of("data", text(bytes)));
         }
         return Bucket.blocking(() -> files.resolve(file))
                 .then(data)
                 .flatMap(bytes -> Bucket.blocking(() -> files.write(file, bytes)))
                 .thenReturn(Map.of());
+    }
+
+    private static String text(byte[] content) {
+        String text = ContentType.TEXT.asUtf8(content);
+        if (text == null) {
+            throw invalidRequest("the object is not text in UTF-8 (cure: encodeBase64, or a filePath)");
+        }
+        return text;
     }
 
     private Mono<Map<String, String>> createItem(BindingRequest request, Payload item) {

@@ -1,12 +1,12 @@
 package dev.inlay.component.smtp;
 
 import static dev.inlay.binding.BindingException.invalidRequest;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
@@ -14,6 +14,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.text.QuotedText;
 import dev.inlay.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
@@ -75,20 +76,25 @@ final class SmtpBinding implements OutputBinding {
 
     @Override
     public Mono<BindingResponse> invoke(BindingRequest request) {
-        return Mono.defer(() -> {
+        return DataOrigin.ask(origin -> {
             Sender ready = Objects.requireNonNull(sender, "the binding is not initialised");
             return calls.run(
                             request.data().length,
-                            withOwnClassLoader(() -> send(ready.session(), request))
+                            withOwnClassLoader(() -> send(ready.session(), request, origin))
                                     .subscribeOn(ready.threads()))
                     .onErrorMap(MessagingException.class, this::explain)
                     .then(Mono.empty());
         });
     }
 
-    private Mail send(Session session, BindingRequest request) throws MessagingException {
+    private Mail send(Session session, BindingRequest request, DataOrigin origin) throws MessagingException {
         MailHeaders headers = new MailHeaders(defaults, request.metadata());
-        Mail mail = new Mail(session, headers, new String(QuotedText.unquote(request.data()), UTF_8), time.now());
+        String html = ContentType.TEXT.asUtf8(
+                origin == DataOrigin.TEXT ? QuotedText.unquote(request.data()) : request.data());
+        if (html == null) {
+            throw invalidRequest("the data are not text in UTF-8 (expected: the HTML body of the mail)");
+        }
+        Mail mail = new Mail(session, headers, html, time.now());
         server.send(session, mail);
         return mail;
     }

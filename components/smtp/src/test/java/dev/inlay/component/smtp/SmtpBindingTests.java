@@ -15,6 +15,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
@@ -289,5 +290,16 @@ class SmtpBindingTests extends OutputBindingKit {
         assertThatThrownBy(() -> manifest().with(field, value).create(OutputBinding.class))
                 .isInstanceOf(InvalidComponentException.class)
                 .hasMessageContaining(field);
+    }
+
+    @Test
+    void the_bytes_of_a_bean_keep_their_quotes_and_must_be_text() throws Exception {
+        byte[] quoted = "\"a\\tb\"".getBytes(UTF_8);
+
+        await(DataOrigin.BYTES.mark(binding().invoke(write(quoted))));
+
+        assertThat(written()).containsExactly(quoted);
+        assertThat(Calls.failureOf(binding().invoke(write(new byte[] {'G', 'r', (byte) 0xf6}))))
+                .hasMessageContaining("not text in UTF-8");
     }
 }

@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -226,6 +228,21 @@ class S3BindingTests extends OutputBindingKit {
                         .findValues("error"))
                 .isEmpty();
         assertThat(written()).isEmpty();
+    }
+
+    @Test
+    void an_object_that_is_no_text_is_only_returned_in_base64_by_a_bulk_operation() throws IOException {
+        Map<String, String> encoded = Map.of("key", prefix + "a", "decodeBase64", "true");
+        Calls.await(DataOrigin.BYTES.mark(binding().invoke(request("create", "\"/w==\"", encoded))));
+        String items = "{'items': [{'key': '~a'}]}";
+
+        assertThat(json(binding(), "bulkGet", items, Map.of()).findValuesAsText("error"))
+                .singleElement()
+                .asString()
+                .contains("encodeBase64");
+        assertThat(json(binding(), "bulkGet", items, Map.of("encodeBase64", "true"))
+                        .findValuesAsText("data"))
+                .containsExactly("/w==");
     }
 
     @Test

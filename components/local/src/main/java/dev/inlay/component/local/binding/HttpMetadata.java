@@ -4,10 +4,12 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inlay.internal.event.ContentType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -72,7 +74,9 @@ final class HttpMetadata {
             String name = FIRST_LETTER
                     .matcher(header.getKey().toLowerCase(Locale.ROOT))
                     .replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT));
-            String value = new String(header.getValue().getBytes(ISO_8859_1), UTF_8);
+            // What is not UTF-8 stays ISO-8859-1, as servlet containers write it.
+            String value = Objects.requireNonNullElse(
+                    ContentType.TEXT.asUtf8(header.getValue().getBytes(ISO_8859_1)), header.getValue());
             metadata.merge(name, value, (first, second) -> first + ", " + second);
         }
         metadata.remove("Transfer-Encoding");

@@ -5,7 +5,7 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
-import dev.inlay.binding.internal.ExactData;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
@@ -15,8 +15,6 @@ import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.file.ConfinedFolder;
 import dev.inlay.internal.memory.BulkLimits;
-import dev.inlay.internal.text.PaddedBase64;
-import dev.inlay.internal.text.QuotedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -45,10 +43,12 @@ final class LocalStorageBinding implements OutputBinding {
     private static final List<String> SYSTEM_FOLDERS = List.of("/proc", "/sys", "/boot", "/var/run/secrets");
 
     private final Path rootPath;
+    private final FileContent contents;
     private final Limiter calls;
     private volatile @Nullable ConfinedFolder folder;
 
-    private LocalStorageBinding(String name, Path rootPath) {
+    private LocalStorageBinding(String name, Path rootPath, FileContent contents) {
+        this.contents = contents;
         this.rootPath = rootPath;
         this.calls = new Limiter("the calls of binding " + name, CONCURRENCY, QueueLimit.STANDARD);
     }
@@ -59,7 +59,7 @@ final class LocalStorageBinding implements OutputBinding {
         }
         try {
             return new LocalStorageBinding(
-                    context.name(), Path.of(context.metadata().get("rootPath")));
+                    context.name(), Path.of(context.metadata().get("rootPath")), new FileContent(context));
         } catch (InvalidPathException e) {
             throw new InvalidComponentException("rootPath is not a path: " + e.getMessage());
         }
@@ -101,21 +101,15 @@ final class LocalStorageBinding implements OutputBinding {
         int size = request.data().length;
         return switch (request.operation()) {
             case "create" ->
-                ExactData.ask(isExact -> blocking(
+                DataOrigin.ask(origin -> blocking(
                         size,
                         () -> create(
-                                name.isEmpty() ? UUID.randomUUID().toString() : name,
-                                isExact ? request.data() : decoded(request.data()))));
+                                name.isEmpty() ? UUID.randomUUID().toString() : name, contents.of(request, origin))));
             case "get" -> blocking(size, () -> new BindingResponse(ConfinedFolder.read(file(name)), Map.of()));
             case "list" -> blocking(size, () -> list(resolve(name)));
             case "delete" -> blocking(size, () -> delete(name)).then(Mono.empty());
             default -> Mono.error(invalidRequest("unsupported operation " + request.operation()));
         };
-    }
-
-    private static byte[] decoded(byte[] data) {
-        byte[] text = QuotedText.unquote(data);
-        return Objects.requireNonNullElse(PaddedBase64.decode(text), text);
     }
 
     private BindingResponse create(String name, byte[] content) throws IOException {

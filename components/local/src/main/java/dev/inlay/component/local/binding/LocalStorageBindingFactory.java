@@ -18,7 +18,8 @@ public final class LocalStorageBindingFactory implements ComponentFactory {
     public List<MetadataField> fields() {
         return List.of(
                 MetadataField.string("rootPath").asRequired("property rootPath must not be empty"),
-                MetadataField.string("fileName"));
+                MetadataField.string("fileName"),
+                MetadataField.bool(FileContent.DECODE));
     }
 
     @Override

@@ -55,7 +55,7 @@ class HttpBindingTests extends OutputBindingKit {
 
     private record Received(String line, HttpHeaders headers, byte[] body) {}
 
-    /** Responds as the headers {@code X-Status}, {@code X-Location}, {@code X-Encoding} and {@code X-Hang} of a request ask for. */
+    /** Responds as the headers {@code X-Status}, {@code X-Location}, {@code X-Encoding}, {@code X-Latin} and {@code X-Hang} of a request ask for. */
     private DisposableServer serve(HttpServer base) {
         return base.host("127.0.0.1")
                 .handle((request, response) -> request.receive()
@@ -70,6 +70,9 @@ class HttpBindingTests extends OutputBindingKit {
                             received.add(new Received(request.method() + " " + request.uri(), headers, body));
                             if (headers.contains("X-Hang")) {
                                 return Mono.never();
+                            }
+                            if (headers.contains("X-Latin")) {
+                                response.header("x-name", "Größe");
                             }
                             if (headers.contains("X-Encoding")) {
                                 return response.header("content-encoding", headers.get("X-Encoding"))
@@ -334,6 +337,16 @@ class HttpBindingTests extends OutputBindingKit {
         assertThat(result(binding.invoke(new BindingRequest("post", compressed, accepting)))
                         .data())
                 .isEqualTo(compressed);
+    }
+
+    @Test
+    void a_header_of_a_response_that_is_not_utf8_is_read_as_latin1() {
+        OutputBinding binding = open(manifest());
+
+        BindingResponse response =
+                result(binding.invoke(new BindingRequest("get", new byte[0], Map.of("X-Latin", "yes"))));
+
+        assertThat(response.metadata()).containsEntry("X-Name", "Größe");
     }
 
     private static byte[] gzip(byte[] content) throws IOException {

@@ -4,11 +4,12 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
-import dev.inlay.binding.internal.ExactData;
+import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.component.Calls;
@@ -159,11 +160,42 @@ class LocalStorageBindingTests extends OutputBindingKit {
     }
 
     @Test
-    void exact_data_are_neither_unquoted_nor_taken_for_base64() throws IOException {
-        for (String content : List.of("20250301\n", "1234", "true", "\"quoted\"")) {
-            Calls.await(ExactData.mark(binding().invoke(request("create", "exact", content))));
-
-            assertThat(Files.readString(root().resolve("exact"))).isEqualTo(content);
+    void the_objects_and_bytes_of_a_bean_are_stored_unchanged() throws IOException {
+        for (String json : List.of("1234", "true")) {
+            assertThat(stored(binding(), DataOrigin.JSON, json, "")).isEqualTo(json);
         }
+        for (String bytes : List.of("20250301\n", "\n", "\"quoted\"", "dGVh\r\ndGVh")) {
+            assertThat(stored(binding(), DataOrigin.BYTES, bytes, "")).isEqualTo(bytes);
+        }
+    }
+
+    @Test
+    void bytes_that_a_bean_has_encoded_in_base64_are_decoded() throws IOException {
+        String text = "tea ".repeat(50);
+        for (Base64.Encoder encoder : List.of(Base64.getEncoder(), Base64.getMimeEncoder())) {
+            assertThat(stored(binding(), DataOrigin.BYTES, encoder.encodeToString(text.getBytes(UTF_8)), ""))
+                    .isEqualTo(text);
+        }
+    }
+
+    @Test
+    void nothing_is_guessed_if_the_manifest_or_the_request_says_whether_to_decode() throws IOException {
+        OutputBinding plain = TestManifest.of("bindings.localstorage")
+                .with("rootPath", root().toString())
+                .with("decodeBase64", "false")
+                .create(OutputBinding.class);
+        Calls.await(plain.init());
+
+        assertThat(stored(plain, DataOrigin.BYTES, "dGVh", "")).isEqualTo("dGVh");
+        assertThat(stored(plain, DataOrigin.TEXT, "\"test\"", "")).isEqualTo("test");
+        assertThat(stored(plain, DataOrigin.BYTES, "dGVh\n", "true")).isEqualTo("tea");
+        assertThatThrownBy(() -> stored(plain, DataOrigin.TEXT, "tea", "true")).hasMessageContaining("not base64");
+        Calls.await(plain.close());
+    }
+
+    private String stored(OutputBinding binding, DataOrigin origin, String data, String decodes) throws IOException {
+        Map<String, String> metadata = Map.of("fileName", "content", "decodeBase64", decodes);
+        Calls.await(origin.mark(binding.invoke(new BindingRequest("create", data.getBytes(UTF_8), metadata))));
+        return Files.readString(root().resolve("content"));
     }
 }

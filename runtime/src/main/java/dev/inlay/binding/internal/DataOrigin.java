@@ -1,0 +1,40 @@
+package dev.inlay.binding.internal;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * What the caller of a binding has passed. Callers of Dapr's API write bytes as base64 or as a JSON string, so bindings that store
+ * content have to guess. A bean that passes bytes or an object leaves less to guess.
+ */
+public enum DataOrigin {
+
+    /** Text from a bean, also a value whose JSON is a string, or anything from Dapr's API. */
+    TEXT,
+
+    /** The {@code byte[]} of a bean. */
+    BYTES,
+
+    /** Another value of a bean, as JSON. */
+    JSON;
+
+    /** The origin of a bean's value, which has been encoded as these data. */
+    public static DataOrigin of(@Nullable Object value, byte[] data) {
+        if (value instanceof byte[]) {
+            return BYTES;
+        }
+        return value instanceof CharSequence || data.length == 0 || data[0] == '"' ? TEXT : JSON;
+    }
+
+    /** Marks the call of a binding. */
+    public <T> Mono<T> mark(Mono<T> call) {
+        return call.contextWrite(context -> context.put(DataOrigin.class, this));
+    }
+
+    /** Runs the work of a binding with the mark of its call. */
+    public static <T> Mono<T> ask(Function<DataOrigin, Mono<T>> work) {
+        return Mono.deferContextual(context ->
+                work.apply(context.<DataOrigin>getOrEmpty(DataOrigin.class).orElse(TEXT)));
+    }
+}

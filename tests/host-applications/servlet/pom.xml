@@ -63,7 +63,7 @@
     <profile>
       <id>boot4</id>
       <properties>
-        <spring-modulith.version>2.1.3</spring-modulith.version>
+        <spring-modulith.version>2.1.1</spring-modulith.version>
       </properties>
       <dependencies>
         <dependency>

@@ -48,7 +48,9 @@ final class ApplicationMessagesInitializer implements ApplicationContextInitiali
     private static @Nullable URL hiddenMessages(ClassLoader classes) {
         try {
             List<URL> files = Collections.list(classes.getResources(MESSAGES));
-            return files.size() > 1 && files.get(0).getPath().matches(".*/dnsjava-[^/]*/" + MESSAGES) ? files.get(1) : null;
+            return files.size() > 1 && files.get(0).getPath().matches(".*/dnsjava-[^/]*/" + MESSAGES)
+                    ? files.get(1)
+                    : null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -17,24 +17,30 @@ record ClassPath(List<Path> entries) {
     static final boolean IS_BOOT_3 = SpringBootVersion.getVersion().startsWith("3.");
 
     /** The profiles of the build have folders of their own. */
-    private static final Path BUILD_FOLDER = Path.of("")
-            .toAbsolutePath()
-            .relativize(testClasses().getParent());
+    private static final Path BUILD_FOLDER =
+            Path.of("").toAbsolutePath().relativize(testClasses().getParent());
 
     static ClassPath of(String module) throws IOException {
         Path built = Path.of("..", module).resolve(BUILD_FOLDER).toAbsolutePath();
-        Stream<Path> libraries = Stream.of(Files.readString(built.resolve("runtime.classpath")).split(File.pathSeparator))
+        Stream<Path> libraries = Stream.of(
+                        Files.readString(built.resolve("runtime.classpath")).split(File.pathSeparator))
                 .map(Path::of);
-        return new ClassPath(Stream.concat(Stream.of(built.resolve("classes")), libraries).toList());
+        return new ClassPath(
+                Stream.concat(Stream.of(built.resolve("classes")), libraries).toList());
     }
 
+    /** The libraries of this module, without its classes. */
     static ClassPath ofTheStarter() throws IOException {
-        return of("comparison");
+        return new ClassPath(of("comparison").entries.stream().skip(1).toList());
     }
 
     static Path testClasses() {
         try {
-            return Path.of(ClassPath.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            return Path.of(ClassPath.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }

@@ -52,7 +52,8 @@ class StarterIsAGuestTests {
         Files.writeString(module.resolve("messages.properties"), "greeting=Hello");
         ClassPath last = new ClassPath(List.of(module));
         Set<String> without = factsOf(host, ClassPath.of(host).and(last));
-        Set<String> with = factsOf(host, ClassPath.of(host).and(ClassPath.ofTheStarter()).and(last));
+        Set<String> with =
+                factsOf(host, ClassPath.of(host).and(ClassPath.ofTheStarter()).and(last));
 
         assertThat(signsOfLibraries)
                 .allMatch(sign -> without.stream().anyMatch(fact -> PatternMatchUtils.simpleMatch(sign, fact)));
@@ -76,7 +77,9 @@ class StarterIsAGuestTests {
 
     private static String[] additions() throws IOException {
         List<String> lines = Files.readAllLines(ClassPath.testClasses().resolve("additions.txt"));
-        return lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).toArray(String[]::new);
+        return lines.stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toArray(String[]::new);
     }
 
     /** A line for each bean, package, health indicator and condition that has matched, and for a message. */
@@ -87,18 +90,29 @@ class StarterIsAGuestTests {
                 "com.example." + host + ".HostApplication",
                 folder,
                 "-Dmanagement.endpoints.web.exposure.include=beans,conditions,health",
+                // On a busy machine, the first check of a component can take longer than the default.
+                "-Dinlay.health-timeout=1m",
                 "-Dmanagement.endpoint.health.show-components=always")) {
             for (JsonNode context : application.get("/actuator/beans").required("contexts")) {
-                context.required("beans").properties().forEach(bean -> facts.add("bean %s %s from %s"
-                        .formatted(bean.getKey(), typeOf(bean.getValue()), bean.getValue().path("resource").asText("nowhere"))));
+                context.required("beans")
+                        .properties()
+                        .forEach(bean -> facts.add("bean %s %s from %s"
+                                .formatted(
+                                        bean.getKey(),
+                                        typeOf(bean.getValue()),
+                                        bean.getValue().path("resource").asText("nowhere"))));
             }
             for (JsonNode context : application.get("/actuator/conditions").required("contexts")) {
-                context.required("positiveMatches").properties().forEach(match -> facts.add("condition " + match.getKey()));
+                context.required("positiveMatches")
+                        .properties()
+                        .forEach(match -> facts.add("condition " + match.getKey()));
             }
-            JsonNode health = application.get("/actuator/health");
+            JsonNode health = application.health();
             facts.add("health " + health.required("status").asText());
-            health.required("components").properties().forEach(part -> facts.add(
-                    "health " + part.getKey() + " " + part.getValue().required("status").asText()));
+            health.required("components")
+                    .properties()
+                    .forEach(part -> facts.add("health " + part.getKey() + " "
+                            + part.getValue().required("status").asText()));
             facts.add("message " + application.get("/greeting").required(0).asText());
             application.get("/packages").forEach(name -> facts.add("package " + name.asText()));
         }

@@ -37,6 +37,7 @@ final class AppNames {
         return new InstanceState(
                 state.instance().withAppId(name(state.instance().appId(), namespace)),
                 state.health(),
+                state.hasOpenedPort(),
                 state.metadata(),
                 state.calls().stream()
                         .map(call -> call.between(

@@ -3,6 +3,7 @@ package dev.inlay.controlplane.dashboard.instance;
 import dev.inlay.controlplane.dashboard.instance.InstanceState.Health;
 import dev.inlay.controlplane.dashboard.traffic.TrafficWindow;
 import dev.inlay.time.TimeSource;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class Fleet {
     private static final class Known {
         private final TrafficWindow traffic;
         private @Nullable RuntimeMetadata metadata;
+        private boolean hasOpenedPort;
 
         Known(Instance instance) {
             traffic = new TrafficWindow(instance.appId());
@@ -41,6 +43,7 @@ public final class Fleet {
             return new InstanceState(
                     instance,
                     health,
+                    hasOpenedPort,
                     metadata,
                     traffic.edges(time),
                     traffic.policies(time),
@@ -87,7 +90,11 @@ public final class Fleet {
         if (instance.httpPort() == 0) {
             return Mono.just(about.state(instance, Health.SILENT, time.nanoTime()));
         }
-        Mono<Health> health = api.isReady(instance).map(isReady -> isReady ? Health.READY : Health.NOT_READY);
+        Mono<Health> health = api.isReady(instance)
+                .doOnNext(isReady -> about.hasOpenedPort = true)
+                // A closed port refuses the connection at once.
+                .doOnError(SocketTimeoutException.class, silence -> about.hasOpenedPort = true)
+                .map(isReady -> isReady ? Health.READY : Health.NOT_READY);
         Mono<?> metadata = api.metadata(instance).doOnNext(answer -> about.metadata = answer);
         Mono<?> metrics = api.metrics(instance).doOnNext(text -> about.traffic.add(time.nanoTime(), text));
         // Who does not answer is not asked for more: each question would take the whole timeout.

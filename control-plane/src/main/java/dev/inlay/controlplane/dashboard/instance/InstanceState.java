@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance and what is known about it.
  *
+ * @param hasOpenedPort whether its API has ever accepted a connection, which it does not while the application starts
  * @param metadata null if its runtime has never answered
  * @param calls what it has called in the last minute
  * @param policies what its resiliency policies did in the last minute
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record InstanceState(
         Instance instance,
         Health health,
+        @JsonIgnore boolean hasOpenedPort,
         @Nullable RuntimeMetadata metadata,
         List<Edge> calls,
         List<PolicyActivity> policies,

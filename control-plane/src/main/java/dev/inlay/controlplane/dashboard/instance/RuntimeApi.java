@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import reactor.netty.resources.LoopResources;
 
 /**
  * Calls the HTTP API of runtimes on this machine, which is Dapr's. Requests fail with {@link RuntimeApiException} if the
- * answer is an error, and with an {@link IOException} if there is none in time. Thread-safe.
+ * answer is an error, and with a {@link SocketTimeoutException} if there is none in time. Thread-safe.
  */
 public final class RuntimeApi {
 
@@ -137,7 +138,7 @@ public final class RuntimeApi {
                 .single()
                 .timeout(
                         TIMEOUT,
-                        Mono.error(() -> new IOException("Nothing has answered on port " + address.getPort()
+                        Mono.error(() -> new SocketTimeoutException("Nothing has answered on port " + address.getPort()
                                 + " within " + TIMEOUT.toSeconds() + " s.")),
                         time.scheduler());
     }

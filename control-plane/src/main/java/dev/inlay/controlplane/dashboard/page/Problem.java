@@ -46,15 +46,28 @@ record Problem(String title, String text, String link) {
             }
             case SILENT -> {
                 if (!isStarting && state.instance().httpPort() > 0) {
-                    problems.add(new Problem(
-                            app + " does not answer",
-                            "Nothing answers on port " + state.instance().httpPort()
-                                    + ". Its log says whether the application is still starting. If it has started, it is"
-                                    + " blocked or has no API: see inlay.api.enabled.",
-                            Links.to("/logs", "app", app)));
+                    problems.add(ofSilence(state));
                 }
             }
         }
+    }
+
+    private static Problem ofSilence(InstanceState state) {
+        String app = state.instance().appId();
+        int port = state.instance().httpPort();
+        String log = Links.to("/logs", "app", app);
+        return state.hasOpenedPort()
+                ? new Problem(
+                        app + " does not answer",
+                        "It has opened port " + port
+                                + ", but nothing answers there now. The application hangs or is stopping.",
+                        log)
+                : new Problem(
+                        app + " is still starting",
+                        "It has not opened port " + port
+                                + " yet. If its log says that it has started, it has no API: see"
+                                + " inlay.api.enabled.",
+                        log);
     }
 
     private static Problem ofCalls(Edge call) {

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.controlplane.dashboard.instance.InstanceState.Health;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,6 +96,28 @@ class FleetTests {
                     .verify(LIMIT);
         } finally {
             hanging.disposeNow(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void aPortThatIsNotOpenYetDiffersFromOneThatIsSilent() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (Socket notListening = new Socket();
+                ServerSocket silent = new ServerSocket(0, 1, loopback)) {
+            notListening.bind(new InetSocketAddress(loopback, 0));
+            List<Instance> instances = List.of(
+                    instance("good", "1", server.port()),
+                    instance("slow", "2", notListening.getLocalPort()),
+                    instance("stuck", "3", silent.getLocalPort()));
+            Fleet fleet = new Fleet(() -> instances, api, TimeSource.system());
+
+            // A cold client can use up the timeout before it connects.
+            api.isReady(instances.get(0)).retry().block(LIMIT);
+            fleet.refresh().block(LIMIT);
+
+            assertThat(fleet.states(namespace -> true))
+                    .extracting(InstanceState::hasOpenedPort)
+                    .containsExactly(true, false, true);
         }
     }
 

@@ -25,7 +25,20 @@ class OverviewPageTests {
         Instance instance = new Instance("", "app" + number, "" + number, Instant.EPOCH, "127.0.0.1", 0, 1, 1, null);
         Edge call = new Edge("app" + number, "app" + (number + 1), false, 1, 60, failures, 4.0);
         return new InstanceState(
-                instance, InstanceState.Health.READY, null, List.of(call), List.of(), List.of(), List.of());
+                instance, InstanceState.Health.READY, true, null, List.of(call), List.of(), List.of(), List.of());
+    }
+
+    private static InstanceState silent(String appId, boolean hasOpenedPort) {
+        Instance instance = new Instance("", appId, appId, Instant.EPOCH, "127.0.0.1", 0, 1, 1, null);
+        return new InstanceState(
+                instance, InstanceState.Health.SILENT, hasOpenedPort, null, List.of(), List.of(), List.of(), List.of());
+    }
+
+    @Test
+    void aSlowStartIsNotCalledAHang() {
+        assertThat(Problem.find(List.of(silent("slow", false), silent("stuck", true)), List.of(), TimeSource.system()))
+                .extracting(Problem::title)
+                .containsExactly("slow is still starting", "stuck does not answer");
     }
 
     /** The time for a page grows with its length: 200 applications in full take twenty times as long as this. */

@@ -23,8 +23,8 @@ import reactor.core.publisher.Mono;
  * the application was started without the component. The details contain the messages of {@link InlayException}s only,
  * because messages of other exceptions may contain secrets.
  *
- * <p>The outbox is listed like a component. It stays up while a broker is down, because events wait in it. Without its table
- * it is unknown and not down, because an application that never publishes in a transaction needs no table.
+ * <p>The outbox is listed like a component. It stays up while a broker is down, because events wait in it. Without its tables
+ * or its database it is unknown and not down, because an application that never publishes in a transaction needs no table.
  *
  * <p>The component of a cluster is also down while this instance is no member. Without a cluster, its name is listed while a second instance
  * uses the same store. That entry is up, because each rolling deployment has two instances for a while. Thread-safe.
@@ -36,8 +36,6 @@ public final class ComponentHealthCheck {
     public static final String CLUSTER = "inlay-cluster";
 
     private static final String OUTBOX = "outbox";
-    private static final String MISSING_TABLE = "the table of the outbox is missing, so events cannot be published in"
-            + " transactions (cure: create it with the statements in the log, or set inlay.outbox.create-tables=true)";
 
     private final InlayRuntime runtime;
     private final Duration timeout;
@@ -104,15 +102,15 @@ public final class ComponentHealthCheck {
     }
 
     private static ComponentHealth health(Outbox outbox) {
-        if (outbox.isTableMissing()) {
-            return new ComponentHealth("UNKNOWN", Map.of("problem", MISSING_TABLE));
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("waiting", outbox.waiting());
+        details.put("lagSeconds", outbox.lag().toSeconds());
+        details.put("rejected", outbox.rejected());
+        String problem = outbox.problem();
+        if (problem != null) {
+            details.put("problem", problem);
         }
-        return new ComponentHealth(
-                "UP",
-                Map.of(
-                        "waiting", outbox.waiting(),
-                        "lagSeconds", outbox.lag().toSeconds(),
-                        "rejected", outbox.rejected()));
+        return new ComponentHealth(problem == null ? "UP" : "UNKNOWN", details);
     }
 
     private Mono<ComponentHealth> checkComponent(String component) {

@@ -146,12 +146,12 @@ public final class Outbox implements DatabaseService {
         return groups(true).mapToLong(OutboxTable.Group::events).sum();
     }
 
-    /** Whether the primary database has no usable table, so that every publish in one of its transactions fails. */
-    public boolean isTableMissing() {
+    /** Why events cannot be stored or published, as of a few seconds ago; null if they can. Contains no secrets. */
+    public @Nullable String problem() {
         return relays.stream()
-                .anyMatch(relay -> relay.isTableMissing()
-                        && relay.database().isPrimary()
-                        && !relay.database().isOutboxOptional());
+                .flatMap(relay -> Stream.ofNullable(relay.problem()))
+                .findFirst()
+                .orElse(null);
     }
 
     private Stream<OutboxTable.Group> groups(boolean rejected) {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
@@ -27,6 +28,9 @@ final class OutboxRelay {
     private static final Duration COUNT_INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
+    private static final String CURE =
+            " (cure: create it with the statements in the log, or set inlay.outbox.create-tables=true)";
+
     private final SqlDatabase database;
     private final OutboxTable table;
     private final RelayLease lease;
@@ -39,6 +43,8 @@ final class OutboxRelay {
     private volatile List<OutboxTable.Group> groups = List.of();
     private volatile TableState state = TableState.UNKNOWN;
     private volatile boolean isChecked;
+    private volatile @Nullable String leaseProblem;
+    private volatile @Nullable String countProblem;
     private @Nullable String reported;
 
     private enum TableState {
@@ -69,6 +75,25 @@ final class OutboxRelay {
 
     boolean isTableMissing() {
         return state == TableState.MISSING;
+    }
+
+    /**
+     * Why events cannot be stored or published; null if they can, or if this database need not have an outbox. Contains no message of the
+     * driver, which might contain a secret.
+     */
+    @Nullable String problem() {
+        TableState now = state;
+        if (now == TableState.READY) {
+            String ofCount = countProblem;
+            return ofCount != null ? ofCount : leaseProblem;
+        }
+        if (!database.isPrimary() || database.isOutboxOptional()) {
+            return null;
+        }
+        return now == TableState.MISSING
+                ? "the table " + table.name()
+                        + " was missing at the start, so events cannot be published in transactions" + CURE
+                : "the database has not responded yet";
     }
 
     /** Stores a prepared event in the caller's transaction, and publishes it after the commit. */
@@ -117,7 +142,10 @@ final class OutboxRelay {
         return Mono.defer(() -> state == TableState.MISSING
                         ? Mono.<Void>empty()
                         : checkTable().then(Mono.defer(lease::renew)))
-                .doOnSuccess(nothing -> reported = null)
+                .doOnSuccess(nothing -> {
+                    reported = null;
+                    leaseProblem = null;
+                })
                 .onErrorResume(this::report);
     }
 
@@ -132,6 +160,9 @@ final class OutboxRelay {
     }
 
     private Mono<Void> report(Throwable error) {
+        leaseProblem = error instanceof MissingTableException
+                ? "the table " + lease.tableName() + " is missing, so events are stored but not published" + CURE
+                : failureOf(lease.tableName(), error);
         if (error instanceof NewerFormatException) {
             state = TableState.MISSING;
             return Mono.error(error);
@@ -160,10 +191,29 @@ final class OutboxRelay {
         return Mono.defer(() -> state == TableState.READY ? table.count() : Mono.<List<OutboxTable.Group>>empty())
                 .doOnNext(counted -> {
                     groups = counted;
+                    countProblem = null;
                     counted.forEach(group -> component(group.pubsub()).wake());
                 })
+                .doOnError(this::reportCount)
                 .onErrorComplete()
                 .then();
+    }
+
+    /** An outage is logged with the lease, which has a table of its own. */
+    private void reportCount(Throwable error) {
+        boolean isMissing = error instanceof InvalidDataAccessResourceUsageException;
+        String problem = isMissing
+                ? "the table " + table.name() + " has been dropped or cannot be read, so events cannot be published"
+                : failureOf(table.name(), error);
+        if (isMissing && !problem.equals(countProblem)) {
+            LOG.warn("The outbox does not work: {}: {}", problem, ErrorMessages.of(ErrorMessages.rootCause(error)));
+        }
+        countProblem = problem;
+    }
+
+    private static String failureOf(String table, Throwable error) {
+        return "events have to wait, because a statement on the table " + table + " has failed with "
+                + error.getClass().getName();
     }
 
     private Mono<Void> retryRejected() {

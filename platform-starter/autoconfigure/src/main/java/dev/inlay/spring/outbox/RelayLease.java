@@ -46,6 +46,10 @@ final class RelayLease {
         this.time = time;
     }
 
+    String tableName() {
+        return table;
+    }
+
     boolean isHeld() {
         return isOwner && time.since(renewed).compareTo(EXPIRY) < 0;
     }

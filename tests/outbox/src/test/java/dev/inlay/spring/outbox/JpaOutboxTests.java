@@ -188,7 +188,11 @@ class JpaOutboxTests {
                 .withMessageContaining("inlay_outbox")
                 .withMessageContaining("inlay.outbox.create-tables")
                 .withMessageContaining("CREATE TABLE inlay_outbox (");
-        ComponentHealth health = new ComponentHealthCheck(
+        awaitProblem(shop, "inlay_outbox was missing");
+    }
+
+    private static ComponentHealth health(ConfigurableApplicationContext shop) {
+        return new ComponentHealthCheck(
                         shop.getBean(InlayRuntime.class),
                         Duration.ofMinutes(1),
                         TimeSource.system(),
@@ -196,13 +200,19 @@ class JpaOutboxTests {
                 .check("outbox")
                 .blockOptional()
                 .orElseThrow();
-        assertThat(health.status()).isEqualTo("UNKNOWN");
-        assertThat(health.details()).containsKey("problem");
+    }
+
+    private static void awaitProblem(ConfigurableApplicationContext shop, String problem) {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            ComponentHealth health = health(shop);
+            assertThat(health.status()).isEqualTo("UNKNOWN");
+            assertThat(String.valueOf(health.details().get("problem"))).contains(problem);
+        });
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void events_wait_for_a_table_that_is_created_later(CapturedOutput log) {
+    void events_wait_for_a_table_that_is_created_later_and_the_health_names_the_missing_one(CapturedOutput log) {
         ConfigurableApplicationContext shop = applications.startJpa(database, "--inlay.outbox.create-tables=false");
         Orders orders = shop.getBean(Orders.class);
         JdbcTemplate administrator = shop.getBean(JdbcTemplate.class);
@@ -211,9 +221,14 @@ class JpaOutboxTests {
 
         orders.place("2");
         await().atMost(LIMIT).until(() -> log.getAll().contains("CREATE TABLE inlay_outbox_lease"));
+        awaitProblem(shop, "inlay_outbox_lease is missing");
         administrator.execute(statements(log.getAll(), "inlay_outbox_lease"));
 
         awaitEvents("2");
+        await().atMost(LIMIT).until(() -> health(shop).status().equals("UP"));
+
+        administrator.execute("DROP TABLE inlay_outbox");
+        awaitProblem(shop, "inlay_outbox has been dropped");
     }
 
     private static String statements(String text, String table) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param values the metadata that does not come from secrets
  * @param secrets the references to secrets in its metadata
  * @param secretStore the component name of the secret store for them; empty if there are none, or if it is missing
- * @param missingStore why there is no secret store for them; null if there is one, or if none is needed
+ * @param missingStore why there is no secret store for the references of the manifest; null if there is one, or if none is needed.
+ *     The component is then loaded only if {@code secrets} is empty
  */
 record ComponentDefinition(
         ComponentManifest manifest,
@@ -41,6 +42,11 @@ record ComponentDefinition(
 
     boolean needsSecrets() {
         return !secrets.isEmpty();
+    }
+
+    /** The same without its references to secrets. It keeps {@link #missingStore}. */
+    ComponentDefinition withoutSecrets() {
+        return new ComponentDefinition(manifest, factory, fields, values, List.of(), "", missingStore);
     }
 
     boolean isSecretStore() {

@@ -92,7 +92,7 @@ public final class ComponentRegistry implements ComponentLookup {
     /**
      * Initializes all components. Completes when each is ready, lacks its secret store, or has failed and has {@code ignoreErrors}. Fails with
      * a {@link ComponentInitException} as soon as another one fails; the initialization of the others continues until
-     * {@link #close()}. Further calls return the result of the first one.
+     * {@link #close()}. A further call gives each component that has failed the start one more attempt.
      */
     public Mono<Void> start() {
         return Mono.defer(() -> {
@@ -107,7 +107,8 @@ public final class ComponentRegistry implements ComponentLookup {
                 order.forEach(ManagedComponent::start);
             }
             return Mono.when(order.stream()
-                    .map(component -> component.startCompleted().onErrorComplete(NoSecretStoreException::isCauseOf))
+                    .map(component -> isFirst ? component.startCompleted() : component.startCompletedAgain())
+                    .map(outcome -> outcome.onErrorComplete(NoSecretStoreException::isCauseOf))
                     .toList());
         });
     }

@@ -105,7 +105,7 @@ final class ComponentValidator {
         int before = faults.size();
         EncryptionKeys.check(manifest, faults);
         Map<String, String> values = resolver.resolve(manifest, faults);
-        List<MetadataItem.SecretKeyRef> secrets = references(manifest, byName, values);
+        List<MetadataItem.SecretKeyRef> secrets = references(manifest, byName);
         Fault noStore = secrets.isEmpty() ? null : missingStore(manifest, secrets.get(0), byName);
         if (noStore != null && ProtectiveFields.needSecrets(manifest)) {
             faults.add(noStore);
@@ -133,9 +133,34 @@ final class ComponentValidator {
         if (faults.size() == before && !definition.needsSecrets()) {
             checkAsWhole(definition);
         } else if (faults.size() == before && noStore != null) {
+            ComponentDefinition withoutSecrets = definition.withoutSecrets();
+            if (canStart(withoutSecrets)) {
+                LOG.warn("component {} starts without a secret: {}", manifest.displayName(), noStore);
+                return withoutSecrets;
+            }
             LOG.warn("component {} is not loaded without its secret store: {}", manifest.displayName(), noStore);
         }
         return definition;
+    }
+
+    /**
+     * A file that is shared with Kubernetes names no store; as in Dapr, its component starts without the secrets. A secret store does
+     * not, because the components that read from it would then start, too, and their failures would fail the start.
+     */
+    private boolean canStart(ComponentDefinition withoutSecrets) {
+        if (!withoutSecrets.manifest().secretStore().isEmpty()
+                || withoutSecrets.isSecretStore()
+                || !ComponentMetadata.faults(withoutSecrets.fields(), withoutSecrets.values())
+                        .isEmpty()) {
+            return false;
+        }
+        try {
+            withoutSecrets.create(provisionalContext.apply(withoutSecrets));
+            return true;
+        } catch (RuntimeException e) {
+            LOG.debug("component {} cannot do without its secrets", withoutSecrets.displayName(), e);
+            return false;
+        }
     }
 
     /** Marks fields as sensitive if their values are resolved secrets, so messages do not contain them. */
@@ -180,40 +205,28 @@ final class ComponentValidator {
 
     /**
      * The references that a secret store must resolve. The operator needs no store, so without one a reference that it has left is
-     * only a missing key. A file that is shared with Kubernetes names no store; as in Dapr, its component starts without the secrets.
+     * only a missing key.
      */
-    private List<MetadataItem.SecretKeyRef> references(
-            ComponentManifest manifest, Map<String, ComponentManifest> byName, Map<String, String> values) {
+    private static List<MetadataItem.SecretKeyRef> references(
+            ComponentManifest manifest, Map<String, ComponentManifest> byName) {
         List<MetadataItem.SecretKeyRef> references = manifest.metadata().stream()
                 .filter(MetadataItem.SecretKeyRef.class::isInstance)
                 .map(MetadataItem.SecretKeyRef.class::cast)
                 .toList();
-        if (references.isEmpty()
+        if (!ClusterResourceReader.isOfCluster(manifest.source())
                 || !storeName(manifest).equals(DEFAULT_SECRET_STORE)
                 || byName.containsKey(DEFAULT_SECRET_STORE)
                 || ProtectiveFields.needSecrets(manifest)) {
             return references;
         }
-        boolean isOfCluster = ClusterResourceReader.isOfCluster(manifest.source());
-        if (!isOfCluster && !(manifest.secretStore().isEmpty() && hasRequiredFields(manifest, values))) {
-            return references;
-        }
         references.forEach(reference -> LOG.warn(
-                "component {} starts without a secret: {} refers to key '{}' of secret '{}', {} ({})",
+                "component {} starts without a secret: {} refers to key '{}' of secret '{}', which has no value ({})",
                 manifest.displayName(),
                 manifest.fieldPath(reference.name()),
                 reference.key(),
                 reference.secretName(),
-                isOfCluster ? "which has no value" : "but auth.secretStore is missing",
                 manifest.source()));
         return List.of();
-    }
-
-    /** A component that cannot do without its secrets waits for a store, and does not fail the start. */
-    private boolean hasRequiredFields(ComponentManifest manifest, Map<String, String> values) {
-        ComponentFactory factory = catalog.find(manifest.type(), manifest.version());
-        return factory != null
-                && ComponentMetadata.faults(categoryFields.of(factory), values).isEmpty();
     }
 
     /** What is wrong with the secret store of a manifest; null if it exists. */

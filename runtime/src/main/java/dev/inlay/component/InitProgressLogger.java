@@ -20,13 +20,22 @@ final class InitProgressLogger {
 
     private final ComponentManifest component;
     private final Supplier<@Nullable String> address;
+    private final Supplier<Duration> waitLimit;
     private final TimeSource time;
     private final long startedNanos;
     private volatile @Nullable Throwable lastFailure;
     private volatile @Nullable Long lastLineNanos;
 
-    /** @param address the address of the backing service */
-    InitProgressLogger(ComponentManifest component, Supplier<@Nullable String> address, TimeSource time) {
+    /**
+     * @param address the address of the backing service
+     * @param waitLimit how long the start waits in all, which a refused login can make shorter than the init timeout
+     */
+    InitProgressLogger(
+            ComponentManifest component,
+            Supplier<@Nullable String> address,
+            Supplier<Duration> waitLimit,
+            TimeSource time) {
+        this.waitLimit = waitLimit;
         this.component = component;
         this.address = address;
         this.time = time;
@@ -54,8 +63,9 @@ final class InitProgressLogger {
             return;
         }
         lastLineNanos = time.nanoTime();
-        Duration left = component.initTimeout().minus(time.since(startedNanos));
-        if (left.isNegative()) {
+        Duration limit = waitLimit.get();
+        Duration left = limit.minus(time.since(startedNanos));
+        if (left.isNegative() && isUnanswered()) {
             LOG.warn(
                     "{} is not ready yet: {}; waiting longer while the JVM loads classes",
                     component.displayName(),
@@ -66,8 +76,8 @@ final class InitProgressLogger {
                 "{} is not ready yet: {}; waiting up to {}, {} left",
                 component.displayName(),
                 reason(),
-                format(component.initTimeout()),
-                format(left));
+                format(limit),
+                format(left.isNegative() ? Duration.ZERO : left));
     }
 
     private String reason() {

@@ -1,6 +1,7 @@
 package dev.inlay.component;
 
 import dev.inlay.component.ComponentStatus.State;
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
@@ -44,9 +45,6 @@ final class ManagedComponent implements ComponentHandle<Component> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ComponentRegistry.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration LONGEST_BACKGROUND_PAUSE = Duration.ofSeconds(15);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
     /** The time that users of a replaced component have to finish: Dapr's limit for subscriptions. */
@@ -63,6 +61,8 @@ final class ManagedComponent implements ComponentHandle<Component> {
     private final AtomicReference<@Nullable Instance> instance = new AtomicReference<>();
     private final Sinks.One<Component> startOutcome = Sinks.one();
     private final Sinks.Empty<Void> firstReady = Sinks.empty();
+    private final Sinks.Empty<Void> closing = Sinks.empty();
+    private final Recovery recovery;
     private final Disposable.Composite work = Disposables.composite();
     private final Set<Mono<Void>> releases = ConcurrentHashMap.newKeySet();
     private final UnresolvedSecretsLogger unresolved;
@@ -96,6 +96,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
         this.secretStore = secretStore;
         this.contextFactory = contexts;
         this.time = time;
+        this.recovery = new Recovery(time);
         this.unresolved = new UnresolvedSecretsLogger(definition.manifest(), time);
         this.context = contexts.apply(definition, definition.provisionalMetadata());
         this.phase =
@@ -144,7 +145,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
             return;
         }
         String missingStore = definition.missingStore();
-        if (missingStore != null) {
+        if (missingStore != null && definition.needsSecrets()) {
             // The validator has logged it. A reload that brings the store replaces this object.
             String problem = "component " + definition.displayName() + " is not loaded: " + missingStore;
             transitionTo(new Phase(State.FAILED, problem, null));
@@ -154,13 +155,28 @@ final class ManagedComponent implements ComponentHandle<Component> {
         work.add(awaitSecretStore().then(init()).subscribe(this::onReady, this::onInitFailed));
     }
 
-    /** Completes when the runtime's start no longer has to wait for this component; fails if the start must fail. A component
-     * that has become ready after its timeout does not fail a start that asks later.
-     */
+    /** Completes when the runtime's start no longer has to wait for this component; fails if the start must fail. */
     Mono<Void> startCompleted() {
         Mono<Void> outcome = Mono.defer(() ->
                 ifReady() != null ? Mono.<Void>empty() : startOutcome.asMono().then());
         return definition.manifest().ignoreErrors() ? outcome.onErrorComplete() : outcome;
+    }
+
+    /** The same for a start that is repeated. A component that has failed gets one more attempt, because its server may be back. */
+    Mono<Void> startCompletedAgain() {
+        return Mono.defer(() -> phase().state() == State.FAILED
+                ? startCompleted().onErrorResume(failure -> !NoSecretStoreException.isCauseOf(failure), this::tryAgain)
+                : startCompleted());
+    }
+
+    private Mono<Void> tryAgain(Throwable firstFailure) {
+        Mono<Void> store = secretStore == null
+                ? Mono.empty()
+                : secretStore.get().startCompletedAgain().onErrorComplete();
+        Mono<Void> failure = recovery.tryNow()
+                .flatMap(latest ->
+                        Mono.error(LoginRefusedException.isCauseOf(latest) ? initFailure(latest) : firstFailure));
+        return store.then(Mono.firstWithSignal(firstReady(), closing.asMono(), failure));
     }
 
     /** Completes when the component is ready for the first time, even after the init timeout. */
@@ -206,23 +222,16 @@ final class ManagedComponent implements ComponentHandle<Component> {
         return Mono.defer(() -> {
             Duration limit = definition.manifest().initTimeout();
             initStartedNanos = time.nanoTime();
-            InitProgressLogger progress = new InitProgressLogger(definition.manifest(), this::address, time);
+            InitAttempts attempts = new InitAttempts(definition.manifest(), time);
+            InitProgressLogger progress =
+                    new InitProgressLogger(definition.manifest(), this::address, attempts::limit, time);
             Mono<Component> ready = attempt()
-                    .doOnError(failure -> {
-                        transitionTo(new Phase(State.INITIALIZING, ErrorMessages.of(failure), null));
-                        if (isRetryable(failure)) {
-                            progress.failed(failure);
-                        }
-                    })
-                    .retryWhen(Retry.backoff(Long.MAX_VALUE, FIRST_PAUSE)
-                            .maxBackoff(LONGEST_PAUSE)
-                            .jitter(0)
-                            .filter(ManagedComponent::isRetryable)
-                            .scheduler(time.scheduler()))
-                    .onErrorMap(this::initFailure)
+                    .retryWhen(Retry.from(
+                            retries -> retries.concatMap(retry -> pauseAfter(retry.failure(), attempts, progress))))
                     .timeout(
                             InitDeadline.of(time).after(limit, progress::isUnanswered),
-                            Mono.defer(() -> Mono.error(progress.timeoutFailure())));
+                            Mono.defer(() -> Mono.error(progress.timeoutFailure())))
+                    .onErrorMap(this::leftOutIfStoreIsMissing);
             return Mono.using(
                     () -> Flux.interval(InitProgressLogger.LINE_PERIOD, time.scheduler())
                             .subscribe(tick -> progress.report()),
@@ -231,13 +240,34 @@ final class ManagedComponent implements ComponentHandle<Component> {
         });
     }
 
+    /** Fails if there is no further attempt. */
+    private Mono<Long> pauseAfter(Throwable failure, InitAttempts attempts, InitProgressLogger progress) {
+        transitionTo(new Phase(State.INITIALIZING, ErrorMessages.of(failure), null));
+        Duration pause = attempts.pauseAfter(failure);
+        if (pause == null) {
+            return Mono.error(initFailure(failure));
+        }
+        progress.failed(failure);
+        return Mono.delay(pause, time.scheduler());
+    }
+
     private Throwable initFailure(Throwable cause) {
         return failure(
                 "component " + definition.displayName() + " cannot be initialised: " + ErrorMessages.of(cause), cause);
     }
 
-    private static boolean isRetryable(Throwable failure) {
-        return !(failure instanceof PermanentFailure known && known.isPermanent());
+    /** A component that has no store for its secrets may work without them. If it does not, the application runs without it. */
+    private Throwable leftOutIfStoreIsMissing(Throwable error) {
+        if (definition.missingStore() == null) {
+            return error;
+        }
+        String problem = problemOf(error);
+        return failure(problem, new NoSecretStoreException(problem, error));
+    }
+
+    private String problemOf(Throwable error) {
+        String missingStore = definition.missingStore();
+        return ErrorMessages.of(error) + (missingStore == null ? "" : "; probably because of " + missingStore);
     }
 
     private Mono<Component> attempt() {
@@ -317,19 +347,14 @@ final class ManagedComponent implements ComponentHandle<Component> {
         } else if (NoSecretStoreException.isCauseOf(failure)) {
             LOG.warn("a component is not loaded without its secret store: {}", ErrorMessages.of(failure));
         }
-        work.add(recovery().subscribe(this::onReady, this::onInitFailed));
+        work.add(recovery.repeat(backgroundAttempt()).subscribe(this::onReady, this::onInitFailed));
         startOutcome.tryEmitError(failure);
     }
 
-    /** Retries with increasing delays until the component is ready or closed. */
-    private Mono<Component> recovery() {
-        return Mono.defer(this::attempt)
+    private Mono<Component> backgroundAttempt() {
+        return attempt()
                 .timeout(definition.manifest().initTimeout(), Mono.error(this::noAnswer), time.scheduler())
-                .doOnError(this::recordProblem)
-                .retryWhen(Retry.backoff(Long.MAX_VALUE, LONGEST_PAUSE)
-                        .maxBackoff(LONGEST_BACKGROUND_PAUSE)
-                        .scheduler(time.scheduler()))
-                .delaySubscription(LONGEST_PAUSE, time.scheduler());
+                .doOnError(this::recordProblem);
     }
 
     private TimeoutException noAnswer() {
@@ -340,7 +365,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
 
     /** Updates the status. Logs only if the reason has changed. */
     private void recordProblem(Throwable failure) {
-        String problem = ErrorMessages.of(failure);
+        String problem = problemOf(failure);
         String before = phase().problem();
         if (!problem.equals(before) && transitionTo(new Phase(State.FAILED, problem, null))) {
             LOG.warn("{} is still not ready: {}", definition.displayName(), problem);
@@ -373,6 +398,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
             }
             work.dispose();
             startOutcome.tryEmitError(closed());
+            closing.tryEmitError(closed());
             return closeInstance();
         });
     }

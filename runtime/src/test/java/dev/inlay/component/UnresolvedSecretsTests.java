@@ -130,7 +130,44 @@ class UnresolvedSecretsTests {
         assertThat(log.at(Level.WARN))
                 .singleElement()
                 .asString()
-                .contains("starts without a secret", "spec.metadata[password]", "auth.secretStore is missing");
+                .contains("starts without a secret", "spec.metadata[password]", "auth.secretStore: is missing");
+    }
+
+    @Test
+    void theApplicationStartsWithoutAComponentThatNamesNoStoreAndIsRefused() {
+        needsPassword = true;
+
+        start(database("null", "{name: db, key: word}"));
+
+        assertThat(database().status().state()).isEqualTo(ComponentStatus.State.FAILED);
+        assertThat(database().status().problem()).contains("login refused", "auth.secretStore: is missing");
+    }
+
+    @Test
+    void theApplicationStartsWithoutAComponentThatNamesNoStoreAndIsInvalidWithoutItsSecret() {
+        start(component("db", "state.fake", "password", "{name: db}}, {name: user, value: shop", "null"));
+
+        assertThat(logins).isEmpty();
+        assertThat(database().status().problem()).contains("is not loaded", "auth.secretStore: is missing");
+    }
+
+    @Test
+    void theApplicationStartsWithoutASecretStoreThatNamesNoStoreAndWithoutItsUsers() {
+        needsPassword = true;
+
+        start(component("vault", "secretstores.fake", "token", "{name: t}", "null"), database("vault", "{name: none}"));
+
+        assertThat(database().status().problem()).contains("component vault", "auth.secretStore: is missing");
+    }
+
+    @Test
+    void aComponentThatNamesNoStoreGetsItsSecretWhenTheDefaultStoreAppears() {
+        String database = database("null", "{name: db, key: word}");
+        start(database);
+
+        reload(database, VAULT.replace("vault", "kubernetes"));
+
+        assertThat(logins).containsExactly("null", "sesame");
     }
 
     @Test
@@ -278,9 +315,11 @@ class UnresolvedSecretsTests {
 
         @Override
         public Component create(ComponentContext context) {
-            return context.name().equals("vault")
-                    ? new Vault()
-                    : new Database(context.metadata().find("password"));
+            String password = context.metadata().find("password");
+            if (password == null && context.metadata().find("user") != null) {
+                throw new InvalidComponentException("a user needs a password");
+            }
+            return context.name().equals("db") ? new Database(password) : new Vault();
         }
     }
 

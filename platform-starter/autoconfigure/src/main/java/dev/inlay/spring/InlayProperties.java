@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import dev.inlay.component.internal.ClusterDefaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -414,7 +415,7 @@ public record InlayProperties(
      * @param member Whether this instance joins the cluster. If not, it runs alone with the same default components, and takes the
      *     application's jobs and reminders out of the cluster.
      * @param initTimeout Time that the start waits for the cluster's database. Instances that start together also wait this long for
-     *     the one that creates the tables.
+     *     the one that creates the tables. A refused login is repeated for only 7 seconds, unless this time is above the default.
      */
     public record Cluster(
             @Nullable Store store,
@@ -434,7 +435,7 @@ public record InlayProperties(
                 @Nullable String sslBundle,
                 Map<String, String> metadata,
                 boolean member) {
-            this(store, lease, sslBundle, metadata, member, Duration.ofSeconds(30));
+            this(store, lease, sslBundle, metadata, member, ClusterDefaults.INIT_TIMEOUT);
         }
 
         /** The databases that can keep a cluster. */

@@ -4,6 +4,7 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
@@ -85,7 +86,8 @@ class KafkaLoginTests {
 
         assertThat(failureOf(broker.init()))
                 .hasMessageContaining(kafka().secureAddress())
-                .hasMessageContaining("Invalid username or password");
+                .hasMessageContaining("Invalid username or password")
+                .matches(LoginRefusedException::isCauseOf);
         await(broker.close());
     }
 

@@ -8,6 +8,7 @@ import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
@@ -16,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +57,7 @@ final class KafkaBinding implements InputBinding, OutputBinding {
     public Mono<Void> init() {
         return broker.init()
                 .onErrorMap(
-                        error -> error.getCause() instanceof AuthenticationException,
+                        LoginRefusedException::isCauseOf,
                         error -> new InvalidComponentException(ErrorMessages.of(error)));
     }
 

@@ -1,9 +1,11 @@
 package dev.inlay.component.kafka;
 
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.failure.BrokerException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 
@@ -11,9 +13,10 @@ import org.apache.kafka.common.errors.TimeoutException;
 record KafkaFailures(String brokers) {
 
     Throwable of(Throwable error) {
+        Throwable cause = error instanceof AuthenticationException ? new LoginRefusedException(error) : error;
         return error instanceof KafkaException
                 ? new BrokerException(
-                        "Kafka at " + brokers + ": " + reason(error), error, error instanceof RetriableException)
+                        "Kafka at " + brokers + ": " + reason(error), cause, error instanceof RetriableException)
                 : error;
     }
 

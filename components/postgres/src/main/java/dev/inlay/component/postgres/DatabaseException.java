@@ -2,6 +2,7 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.PermanentFailure;
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
@@ -28,7 +29,8 @@ public final class DatabaseException extends InlayException implements Permanent
     static final String NO_TABLE = "42P01";
     static final String NO_COLUMN = "42703";
 
-    private static final String WRONG_PASSWORD = "28P01";
+    private static final String NO_DATABASE = "3D000";
+    private static final String PROTOCOL_VIOLATION = "08P01";
     private static final String DEADLOCK = "40P01";
     private static final String CONNECTION_FAILURE = "08006";
 
@@ -61,13 +63,24 @@ public final class DatabaseException extends InlayException implements Permanent
     /** The failures of all hosts as one. */
     static DatabaseException ofAll(List<DatabaseException> failures) {
         DatabaseException first = failures.get(0);
+        Throwable cause = failures.size() == 1 ? first.getCause() : first;
+        if (cause != null && failures.stream().allMatch(DatabaseException::refusesLogin)) {
+            cause = new LoginRefusedException(cause);
+        }
         return failures.size() == 1
-                ? new DatabaseException(first.code, String.valueOf(first.getMessage()), first.getCause(), true)
+                ? new DatabaseException(first.code, String.valueOf(first.getMessage()), cause, true)
                 : new DatabaseException(
                         CONNECTION_FAILURE,
                         failures.stream().map(Throwable::getMessage).collect(Collectors.joining("; ")),
-                        first,
+                        cause,
                         true);
+    }
+
+    /** PgBouncer has one code for all its errors. */
+    private boolean refusesLogin() {
+        return isOfClass("28")
+                || has(NO_DATABASE)
+                || (has(PROTOCOL_VIOLATION) && String.valueOf(getMessage()).contains("authentication failed"));
     }
 
     /** What the driver would report for a write to a read-only server. */
@@ -114,9 +127,9 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.equals(otherCode);
     }
 
-    /** Another attempt does not help if the password is wrong, if a right is missing, or if the tables are newer. */
+    /** Another attempt does not help if a right is missing, or if the tables are newer. */
     @Override
     public boolean isPermanent() {
-        return has(WRONG_PASSWORD) || has(NO_RIGHT) || getCause() instanceof NewerFormatException;
+        return has(NO_RIGHT) || getCause() instanceof NewerFormatException;
     }
 }

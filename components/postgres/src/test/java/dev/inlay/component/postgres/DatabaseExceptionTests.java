@@ -2,17 +2,37 @@ package dev.inlay.component.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.component.internal.LoginRefusedException;
 import io.r2dbc.spi.R2dbcPermissionDeniedException;
+import java.net.ConnectException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DatabaseExceptionTests {
 
-    @Test
-    void a_wrong_password_is_permanent() {
-        DatabaseException refusal = DatabaseException.of("db:5432", new R2dbcPermissionDeniedException("no", "28P01"));
+    @ParameterizedTest
+    @CsvSource({
+        "28P01, password authentication failed, true",
+        "28000, role does not exist, true",
+        "3D000, database does not exist, true",
+        "08P01, SASL authentication failed, true",
+        "08P01, no more connections allowed, false",
+        "57P03, the database system is starting up, false"
+    })
+    void a_login_is_refused_if_all_hosts_refuse_it(String code, String message, boolean isRefusal) {
+        DatabaseException failure = DatabaseException.of("db:5432", new R2dbcPermissionDeniedException(message, code));
+        DatabaseException down = DatabaseException.of("other:5432", new ConnectException());
 
-        assertThat(DatabaseException.ofAll(List.of(refusal)).isPermanent()).isTrue();
+        assertThat(isRefusedLogin(failure)).isEqualTo(isRefusal);
+        assertThat(isRefusedLogin(failure, failure)).isEqualTo(isRefusal);
+        assertThat(isRefusedLogin(failure, down)).isFalse();
+        assertThat(DatabaseException.ofAll(List.of(failure)).isPermanent()).isFalse();
+    }
+
+    private static boolean isRefusedLogin(DatabaseException... ofHosts) {
+        return LoginRefusedException.isCauseOf(DatabaseException.ofAll(List.of(ofHosts)));
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.component.rabbitmq.PublishChannel.NoQueueException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.DeliverySettings;
@@ -68,6 +69,7 @@ final class RabbitBinding implements InputBinding, OutputBinding {
                         error -> error.getCause() instanceof AuthenticationFailureException,
                         error -> new InvalidComponentException(
                                 ErrorMessages.of(error) + " (check the user and password in 'host')"))
+                .onErrorMap(RabbitConnection::isRefusedLogin, LoginRefusedException::new)
                 .doOnSuccess(done -> warnings.forEach(warning -> LOG.warn("{}: {}", displayName, warning)));
     }
 

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Envelope;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.pubsub.BrokerMessage;
@@ -58,15 +59,16 @@ final class RabbitBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> init() {
-        return ping().doOnSuccess(done -> {
-            warnings.forEach(warning -> LOG.warn("{}: {}", displayName, warning));
-            if (settings.deletedWhenUnused()) {
-                LOG.warn(
-                        "{}: while nobody is subscribed, queues are deleted with their messages, as with Dapr. To keep"
-                                + " them, set deletedWhenUnused to false",
-                        displayName);
-            }
-        });
+        return ping().onErrorMap(RabbitConnection::isRefusedLogin, LoginRefusedException::new)
+                .doOnSuccess(done -> {
+                    warnings.forEach(warning -> LOG.warn("{}: {}", displayName, warning));
+                    if (settings.deletedWhenUnused()) {
+                        LOG.warn(
+                                "{}: while nobody is subscribed, queues are deleted with their messages, as with Dapr. To keep"
+                                        + " them, set deletedWhenUnused to false",
+                                displayName);
+                    }
+                });
     }
 
     /** Without {@code enableDeadLetter}, a policy of the server can keep what is rejected. */

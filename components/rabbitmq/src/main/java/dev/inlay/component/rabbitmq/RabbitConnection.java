@@ -1,6 +1,7 @@
 package dev.inlay.component.rabbitmq;
 
 import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.AuthenticationFailureException;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -189,6 +190,16 @@ final class RabbitConnection {
     static boolean isRejection(Throwable error) {
         ShutdownSignalException signal = signal(error);
         return signal != null && !signal.isHardError();
+    }
+
+    /** Whether {@link #open} has failed because the server refuses the user, the password or the virtual host. */
+    static boolean isRefusedLogin(Throwable error) {
+        Throwable cause = error.getCause();
+        ShutdownSignalException signal = cause == null ? null : signal(cause);
+        return cause instanceof AuthenticationFailureException
+                || (signal != null
+                        && signal.getReason() instanceof AMQP.Connection.Close close
+                        && close.getReplyCode() == AMQP.NOT_ALLOWED);
     }
 
     /** Whether the server has rejected a call because its queue or exchange does not exist. */

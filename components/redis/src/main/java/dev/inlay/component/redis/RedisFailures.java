@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.internal.failure.BrokerException;
@@ -46,6 +47,7 @@ final class RedisFailures {
     private static final String NOT_CONNECTED = "Currently not connected";
 
     private static final String WRONG_LOGIN = "wrong user name or password";
+    private static final String NO_PASSWORD = "a password is required";
 
     private final String component;
     private final String address;
@@ -79,7 +81,7 @@ final class RedisFailures {
 
     /** The exception for a failed operation of a message broker. */
     BrokerException ofBroker(Throwable error) {
-        return new BrokerException(describe(error), error, isTemporary(error));
+        return new BrokerException(describe(error), markRefusedLogin(error), isTemporary(error));
     }
 
     private String describe(Throwable error) {
@@ -98,12 +100,16 @@ final class RedisFailures {
     }
 
     /** The connection could not be established. */
-    StateStoreException notConnected(Throwable error) {
+    StateStoreUnavailableException notConnected(Throwable error) {
+        return new StateStoreUnavailableException(
+                CommonError.INTERNAL,
+                "redis store: error connecting to redis at " + address + ": " + cause(error),
+                markRefusedLogin(error));
+    }
+
+    private static Throwable markRefusedLogin(Throwable error) {
         String cause = cause(error);
-        String message = "redis store: error connecting to redis at " + address + ": " + cause;
-        return cause.equals(WRONG_LOGIN)
-                ? new LoginRefusedException(message, error)
-                : new StateStoreUnavailableException(CommonError.INTERNAL, message, error);
+        return cause.equals(WRONG_LOGIN) || cause.equals(NO_PASSWORD) ? new LoginRefusedException(error) : error;
     }
 
     /** The component has no connection, because it is not initialised or is closed. */
@@ -193,7 +199,7 @@ final class RedisFailures {
             } else if (isFromReplica(each)) {
                 return "the server is a replica: " + reply(each);
             } else if (text.startsWith("NOAUTH")) {
-                return "a password is required";
+                return NO_PASSWORD;
             } else if (each instanceof ClosedChannelException
                     || text.contains("reset by peer")
                     || text.contains("Broken pipe")) {

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.component.redis.RedisConnectionSettings.Login;
 import dev.inlay.component.redis.RedisConnectionSettings.Node;
+import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
+import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import io.lettuce.core.KillArgs;
@@ -65,11 +69,17 @@ class RedisConnectionTests {
         try (TestRedis redis = TestRedis.startWithStores("requirepass " + PASSWORD)) {
             Throwable wrong = initFailure(Map.of("redisHost", redis.address(), "redisPassword", "wr0ng-one"));
             assertThat(wrong)
-                    .isInstanceOf(LoginRefusedException.class)
+                    .matches(LoginRefusedException::isCauseOf)
                     .hasMessageEndingWith(redis.address() + ": wrong user name or password");
             assertThat(Throwables.getStackTrace(wrong)).doesNotContain("wr0ng-one");
             assertThat(initFailure(Map.of("redisHost", redis.address())))
+                    .matches(LoginRefusedException::isCauseOf)
                     .hasMessageEndingWith(": a password is required");
+            MessageBroker broker = TestManifest.of("pubsub.redis")
+                    .with("redisHost", redis.address())
+                    .create(MessageBroker.class);
+            assertThat(Calls.failureOf(broker.init())).matches(LoginRefusedException::isCauseOf);
+            run(broker.close());
 
             StateStore store = redis.store("redisPassword", PASSWORD);
             run(store.init());

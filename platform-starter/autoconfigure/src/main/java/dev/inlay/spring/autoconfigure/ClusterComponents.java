@@ -1,7 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.component.ComponentManifest;
-import dev.inlay.component.ResourceSource;
+import dev.inlay.component.internal.ClusterDefaults;
 import dev.inlay.lock.LockBlock;
 import dev.inlay.lock.internal.LazyLockStore;
 import dev.inlay.spring.InlayProperties;
@@ -14,8 +14,6 @@ import java.util.TreeMap;
 
 /** The components that {@code inlay.cluster.store} puts into its database. */
 record ClusterComponents(Store store, InlayProperties properties) {
-
-    private static final ResourceSource SOURCE = ResourceSource.of("inlay.cluster.store");
 
     /** The value of the property, and the last part of each type. */
     String database() {
@@ -67,7 +65,7 @@ record ClusterComponents(Store store, InlayProperties properties) {
     }
 
     private ComponentManifest manifest(String name, String category, String version, Map<String, String> metadata) {
-        return ComponentManifest.of(name, category + "." + database(), version, metadata, SOURCE)
+        return ComponentManifest.of(name, category + "." + database(), version, metadata, ClusterDefaults.SOURCE)
                 .withInitTimeout(properties.cluster().initTimeout());
     }
 }

@@ -2,6 +2,8 @@ package dev.inlay.spring.diagnostics;
 
 import dev.inlay.component.ComponentInitException;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.ClusterDefaults;
+import dev.inlay.component.internal.LoginRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -23,10 +25,19 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
     }
 
     private static String action(ComponentInitException failure, Throwable reason) {
-        if (failure.source().toString().equals("inlay.cluster.store")) {
+        boolean isRefusedLogin = LoginRefusedException.isCauseOf(reason);
+        if (failure.source().equals(ClusterDefaults.SOURCE)) {
             // These components have neither initTimeout nor ignoreErrors for a user to set.
-            return "Check that the database of inlay.cluster.store is reachable, and the application's connection settings or"
-                    + " inlay.cluster.metadata. See docs/cluster.md.";
+            return isRefusedLogin
+                    ? "Correct the user, password or database in the application's connection settings or inlay.cluster.metadata."
+                            + "\nTo wait for a user or database that is created later, set inlay.cluster.init-timeout above 30s."
+                    : "Check that the database of inlay.cluster.store is reachable, and the application's connection settings or"
+                            + " inlay.cluster.metadata. See docs/cluster.md."
+                            + "\nTo wait longer for the database, increase inlay.cluster.init-timeout.";
+        }
+        if (isRefusedLogin) {
+            return "Correct the user, password or database of the component in " + failure.source()
+                    + ".\nTo wait for a user or database that is created later, increase initTimeout.";
         }
         if (reason instanceof InvalidComponentException) {
             return "Correct the component in " + failure.source() + ".";

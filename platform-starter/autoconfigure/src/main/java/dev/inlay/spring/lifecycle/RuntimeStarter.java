@@ -3,9 +3,9 @@ package dev.inlay.spring.lifecycle;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentInitException;
-import dev.inlay.component.ComponentStatus;
 import dev.inlay.time.TimeSource;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +23,7 @@ public final class RuntimeStarter implements BeanPostProcessor {
 
     private final Map<InlayRuntime, Mono<Void>> starts = new ConcurrentHashMap<>();
     private final Map<InlayRuntime, Mono<Void>> secondStarts = new ConcurrentHashMap<>();
+    private final Set<InlayRuntime> failedByComponent = ConcurrentHashMap.newKeySet();
     private final TimeSource time = TimeSource.system();
 
     @Override
@@ -34,21 +35,12 @@ public final class RuntimeStarter implements BeanPostProcessor {
     }
 
     /**
-     * Starts the runtime once. Each call returns the result of that start, unless the component that failed it has become ready
-     * while other beans were created: then the start is repeated.
+     * Starts the runtime once. Each call returns the result of that start, unless a component has failed it before the call: then the
+     * start is repeated once, because the server may have come back while other beans were created.
      */
     Mono<Void> start(InlayRuntime runtime) {
-        return starts.computeIfAbsent(runtime, this::startAndCache)
-                .onErrorResume(
-                        error -> hasRecovered(runtime, error),
-                        error -> secondStarts.computeIfAbsent(runtime, this::startAndCache));
-    }
-
-    private static boolean hasRecovered(InlayRuntime runtime, Throwable error) {
-        return error instanceof ComponentInitException failure
-                && runtime.components().stream()
-                        .anyMatch(status -> status.state() == ComponentStatus.State.READY
-                                && status.displayName().equals(failure.displayName()));
+        return (failedByComponent.contains(runtime) ? secondStarts : starts)
+                .computeIfAbsent(runtime, this::startAndCache);
     }
 
     private Mono<Void> startAndCache(InlayRuntime runtime) {
@@ -60,6 +52,7 @@ public final class RuntimeStarter implements BeanPostProcessor {
                                     runtime.components().size(),
                                     time.since(startTime).toMillis()));
                 })
+                .doOnError(ComponentInitException.class, failure -> failedByComponent.add(runtime))
                 .cache();
     }
 }

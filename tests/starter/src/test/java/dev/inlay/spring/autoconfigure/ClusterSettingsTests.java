@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ComponentStatus;
+import dev.inlay.component.internal.ClusterDefaults;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
@@ -12,7 +14,9 @@ import dev.inlay.testkit.redis.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -117,6 +121,23 @@ class ClusterSettingsTests {
                                 "lockstore (lock.redis/v1)"));
 
         assertThat(output).contains(file + " are kept, but not used").doesNotContain("Redis are kept");
+    }
+
+    @Test
+    void theInitTimeoutOfAllItsComponentsCanBeRaised() {
+        application(POSTGRES)
+                .run(context -> assertThat(initTimeouts(context)).containsOnly(ClusterDefaults.INIT_TIMEOUT));
+        application(POSTGRES)
+                .withPropertyValues("inlay.cluster.init-timeout=2m")
+                .run(context -> assertThat(initTimeouts(context)).containsOnly(Duration.ofMinutes(2)));
+    }
+
+    private static List<Duration> initTimeouts(ApplicationContext context) {
+        ClusterComponents components =
+                new ClusterComponents(InlayProperties.Cluster.Store.POSTGRESQL, context.getBean(InlayProperties.class));
+        return Stream.concat(Stream.of(components.cluster()), components.defaults().stream())
+                .map(ComponentManifest::initTimeout)
+                .toList();
     }
 
     @Test

@@ -7,12 +7,10 @@ import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -21,6 +19,7 @@ import java.util.Map;
 /** A Spring Boot application in a JVM of its own. */
 record Application(ChildProcess process, int port) implements AutoCloseable {
 
+    private static final int READ_MILLIS = 120_000;
     private static final String LOGIN =
             "Basic " + Base64.getEncoder().encodeToString("user:secret".getBytes(StandardCharsets.UTF_8));
 
@@ -51,28 +50,13 @@ record Application(ChildProcess process, int port) implements AutoCloseable {
                 classPath.toString()));
     }
 
-    JsonNode get(String path) throws IOException {
-        return get(path, Duration.ofMinutes(2));
-    }
-
-    /** On a busy machine, Spring Boot's health endpoint for WebFlux leaves some requests unanswered, also without the starter. */
-    JsonNode health() throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return get("/actuator/health", Duration.ofSeconds(10));
-            } catch (SocketTimeoutException e) {
-                if (attempt == 12) {
-                    throw e;
-                }
-            }
-        }
-    }
-
     /** Also reads the body of an error, as that of a health endpoint that is down. */
-    private JsonNode get(String path, Duration limit) throws IOException {
+    JsonNode get(String path) throws IOException {
         HttpURLConnection call = (HttpURLConnection)
                 URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
-        call.setReadTimeout(Math.toIntExact(limit.toMillis()));
+        call.setReadTimeout(READ_MILLIS);
+        // Reactor Netty 1.2 can stop reading a connection on which a request closely follows a response.
+        call.setRequestProperty("Connection", "close");
         call.setRequestProperty("Authorization", LOGIN);
         call.setRequestProperty("Accept", "application/json");
         try (InputStream body = call.getResponseCode() < 400 ? call.getInputStream() : call.getErrorStream()) {

@@ -107,7 +107,7 @@ class StarterIsAGuestTests {
                         .properties()
                         .forEach(match -> facts.add("condition " + match.getKey()));
             }
-            JsonNode health = application.health();
+            JsonNode health = application.get("/actuator/health");
             facts.add("health " + health.required("status").asText());
             health.required("components")
                     .properties()

@@ -54,7 +54,7 @@ import org.springframework.core.env.Environment;
         })
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(InlayProperties.class)
-@Import(BuildingBlockClientRegistrar.class)
+@Import({BuildingBlockClientRegistrar.class, BuildTimeProperties.Registrar.class})
 @InternalApi
 public class InlayAutoConfiguration {
 

@@ -19,6 +19,8 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.ConfigurableEnvironment;
 import reactor.core.publisher.Mono;
 
@@ -69,10 +71,14 @@ final class BlockingImporter {
         try {
             properties = read(imported);
         } catch (ImportException e) {
-            if (!imported.isOptional()) {
+            if (imported.isOptional()) {
+                warnings.add(e.description() + ". The start goes on, because it is optional");
+            } else if (SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)) {
+                // A build has no servers, and the start reads the store anyway.
+                warnings.add(e.description() + ". Ahead-of-time processing chooses the beans without its properties");
+            } else {
                 throw e;
             }
-            warnings.add(e.description() + ". The start goes on, because it is optional");
         }
         environment
                 .getPropertySources()

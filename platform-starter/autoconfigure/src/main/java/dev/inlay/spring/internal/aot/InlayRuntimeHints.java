@@ -1,0 +1,53 @@
+package dev.inlay.spring.internal.aot;
+
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.ComponentFactorySource;
+import dev.inlay.spring.redis.RedisConnectionProperties;
+import java.sql.Connection;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
+import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
+import org.springframework.util.ClassUtils;
+
+/** What Inlay itself reads, or finds by name, in every application. */
+final class InlayRuntimeHints implements RuntimeHintsRegistrar {
+
+    /** Each pattern names its folder, because a star matches subfolders only in Spring 6. */
+    private static final List<String> RESOURCES = List.of(
+            "META-INF/inlay/*",
+            "META-INF/services/dev.inlay.*",
+            "dev/inlay/component/*.txt",
+            "dev/inlay/component/postgres/*.sql",
+            "dev/inlay/component/redis/*.lua");
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader classes) {
+        RESOURCES.forEach(hints.resources()::registerPattern);
+        addProviders(ComponentFactory.class, hints, classes);
+        addProviders(ComponentFactorySource.class, hints, classes);
+        hints.reflection()
+                .registerTypeIfPresent(
+                        classes,
+                        "dev.inlay.component.postgres.PostgresClusterStoreFactory",
+                        MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
+                .registerTypeIfPresent(classes, "org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS);
+        hints.proxies()
+                .registerJdkProxy(
+                        TypeReference.of(Connection.class),
+                        TypeReference.of("dev.inlay.spring.outbox.TimeLimitedDataSource$Discardable"));
+        if (ClassUtils.isPresent("io.lettuce.core.RedisURI", classes)) {
+            BindableRuntimeHintsRegistrar.forTypes(RedisConnectionProperties.class)
+                    .registerHints(hints, classes);
+        }
+    }
+
+    private static void addProviders(Class<?> service, RuntimeHints hints, @Nullable ClassLoader classes) {
+        ServiceLoader.load(service, classes).stream().forEach(provider -> hints.reflection()
+                .registerType(provider.type(), MemberCategory.INVOKE_DECLARED_CONSTRUCTORS));
+    }
+}

@@ -259,8 +259,10 @@ class FatalErrorTests {
 
     @AfterAll
     static void stop() {
-        application.close();
+        // First, because the application ends the server's event loops, and Netty 4.2 may then leave the socket open
+        // for ever.
         server.disposeNow(Duration.ofMinutes(1));
+        application.close();
     }
 
     private static Integer call(String type, String id, String method) {

@@ -43,25 +43,17 @@ class LibraryVersionsTests {
     }
 
     @Test
-    void aGrpcApiThatCannotWorkFailsTheStartWithTheVersionsAndTheCure() throws IOException {
+    void mixedVersionsOfGrpcAreAWarningWithTheVersionsAndTheCure() throws IOException {
         use("1.14.2", "dapr-sdk", "dapr-sdk-autogen");
         useGrpcOfSdk();
 
-        assertThat(failureReport())
-                .contains("io.grpc:grpc-core:1.69.0", "io.grpc:grpc-netty:1.", "import io.grpc:grpc-bom:1.")
-                .doesNotContain("grpc-bom:1.69.0");
-    }
-
-    @Test
-    void mixedVersionsOfGrpcAreAWarningWithoutTheApi() throws IOException {
-        useGrpcOfSdk();
-
-        try (ScriptProcess application = start("-Dinlay.api.enabled=false")) {
-            application.awaitLine("io.dapr:dapr-sdk-autogen:");
+        try (ScriptProcess application = start()) {
+            application.awaitLine("Started LibraryUser");
 
             assertThat(application.output())
-                    .contains("calls with gRPC can fail", "io.grpc:grpc-core:1.69.0", "import io.grpc:grpc-bom:1.")
-                    .doesNotContain("APPLICATION FAILED TO START");
+                    .contains("calls with gRPC can fail", "io.grpc:grpc-core:1.69.0", "io.grpc:grpc-netty:1.")
+                    .contains("import io.grpc:grpc-bom:1.")
+                    .doesNotContain("grpc-bom:1.69.0");
         }
     }
 
@@ -76,7 +68,7 @@ class LibraryVersionsTests {
     }
 
     private void assertEverythingWorks() {
-        try (ScriptProcess application = start("-Dinlay.api.enabled=true")) {
+        try (ScriptProcess application = start()) {
             application.awaitSuccess(LIMIT);
 
             assertThat(application.lines()).contains("state: tea", "call: tea", "job: tea");
@@ -85,7 +77,7 @@ class LibraryVersionsTests {
     }
 
     private String failureReport() {
-        try (ScriptProcess application = start("-Dinlay.api.enabled=true")) {
+        try (ScriptProcess application = start()) {
             // The report is written at once.
             application.awaitLine("Action:");
             String output = application.output();
@@ -113,7 +105,7 @@ class LibraryVersionsTests {
         return classPath.removeIf(entry -> new File(entry).getName().matches(artifact + "-\\d.*\\.jar"));
     }
 
-    private ScriptProcess start(String property) {
+    private ScriptProcess start() {
         remove("dapr-sdk-actors");
         remove("dapr-sdk-springboot");
         return ScriptProcess.start(
@@ -126,7 +118,7 @@ class LibraryVersionsTests {
                         "-XX:+UseSerialGC",
                         "-Duser.home=" + folder,
                         "-Dreactor.netty.ioShutdownQuietPeriod=0",
-                        property,
+                        "-Dinlay.api.enabled=true",
                         "-cp",
                         String.join(File.pathSeparator, classPath),
                         LibraryUser.class.getName()));

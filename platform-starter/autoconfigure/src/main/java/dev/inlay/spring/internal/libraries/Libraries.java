@@ -62,7 +62,7 @@ final class Libraries {
     }
 
     /** These three use each other's internal classes. The other artifacts of gRPC tolerate another version. */
-    boolean hasMixedGrpc() {
+    private boolean hasMixedGrpc() {
         return differ(GRPC_CORE, GRPC_NETTY) || differ(GRPC_CORE, GRPC_API);
     }
 

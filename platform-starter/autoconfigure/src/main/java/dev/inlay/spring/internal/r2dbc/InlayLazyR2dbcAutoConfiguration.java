@@ -22,17 +22,17 @@ import org.springframework.core.type.MethodMetadata;
 @AutoConfiguration
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @Conditional(BootR2dbc.OnAddress.class)
-// Spring Boot's bean has this name, which applications also give to those for RabbitMQ, JMS or Redis.
-@ConditionalOnMissingBean(name = "connectionFactory")
+@ConditionalOnMissingBean(name = InlayLazyR2dbcAutoConfiguration.BEAN)
 @Import({BootR2dbc.class, InlayLazyR2dbcAutoConfiguration.LazyBeans.class})
 public class InlayLazyR2dbcAutoConfiguration {
 
-    private static final String OFFERED = InlayLazyR2dbcAutoConfiguration.class.getName();
+    /** Spring Boot's bean has this name, which applications also give to those for RabbitMQ, JMS or Redis. */
+    static final String BEAN = "connectionFactory";
 
     /** Whether the bean is only offered. Inlay does not create such a bean, because there may be no driver for its address. */
     public static boolean isOffered(ConfigurableListableBeanFactory beans, String name) {
-        return beans.containsBeanDefinition(name)
-                && beans.getBeanDefinition(name).hasAttribute(OFFERED);
+        // Not by an attribute of the bean's definition, which ahead-of-time processing would drop.
+        return name.equals(BEAN) && beans.containsBeanDefinition(InlayLazyR2dbcAutoConfiguration.class.getName());
     }
 
     static final class LazyBeans implements ImportBeanDefinitionRegistrar {
@@ -43,7 +43,6 @@ public class InlayLazyR2dbcAutoConfiguration {
                 BeanDefinition definition = registry.getBeanDefinition(name);
                 if (isOfBootR2dbc(definition)) {
                     definition.setLazyInit(true);
-                    definition.setAttribute(OFFERED, true);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.inlay.app;
 
+import dev.inlay.internal.http.Verbs;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -10,7 +11,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
@@ -25,9 +25,6 @@ import reactor.netty.tcp.TcpSslContextSpec;
  * it needs more CPU time than all else in a call. Thread-safe.
  */
 final class Http1Connections implements AppConnections {
-
-    /** Many servers do not expect a chunked body with these verbs, and daprd announces no length for an empty one. */
-    private static final Set<String> USUALLY_EMPTY = Set.of("GET", "HEAD", "DELETE");
 
     private final int maxConnections;
     private final @Nullable LoopResources loops;
@@ -54,7 +51,7 @@ final class Http1Connections implements AppConnections {
         Route known = route;
         LoopResources chosen = loops == null ? HttpResources.get() : loops;
         Http1Pool current = known != null && known.isFor(target, chosen) ? known.pool() : poolFor(target, chosen);
-        if (request.body().length() < 0 && USUALLY_EMPTY.contains(request.verb())) {
+        if (request.body().length() < 0 && Verbs.isUsuallyEmpty(request.verb())) {
             // The server that has received the body counts it while it is buffered.
             return request.body()
                     .toBytes(Integer.MAX_VALUE)

@@ -1,6 +1,7 @@
 package dev.inlay.peer;
 
 import dev.inlay.app.internal.InvokeMessages;
+import dev.inlay.internal.http.Verbs;
 import dev.inlay.message.InvalidMethodException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
@@ -10,14 +11,10 @@ import dev.inlay.protocol.internal.api.CommonProtos.InvokeRequest.Builder;
 import dev.inlay.protocol.internal.peer.APIVersion;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.ListStringValue;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts requests to and from the messages of the internal protocol. */
 final class RequestEnvelope {
-
-    /** For these verbs the callee finds out by itself that there is no body. */
-    private static final Set<String> USUALLY_EMPTY = Set.of("GET", "HEAD", "DELETE");
 
     private RequestEnvelope() {}
 
@@ -37,7 +34,7 @@ final class RequestEnvelope {
         PeerHeaders.toWire(request.headers(), envelope::putMetadata);
         long length = request.body().length();
         // Without a length the callee takes a streamed call for one with a body, and sends that in chunks.
-        if (length > 0 || (length == 0 && body == null && !USUALLY_EMPTY.contains(request.verb()))) {
+        if (length > 0 || (length == 0 && body == null && !Verbs.isUsuallyEmpty(request.verb()))) {
             envelope.putMetadata(
                     PeerHeaders.SENT_CONTENT_LENGTH,
                     ListStringValue.newBuilder()

@@ -2,6 +2,7 @@ package dev.inlay.api.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Normalizes the path of a request: removes double slashes, {@code .} and {@code ..}, and percent-encodes all bytes
@@ -45,14 +46,14 @@ final class RequestPath {
      */
     static String normalize(String raw) {
         String path = raw.startsWith("/") ? raw.substring(1) : raw;
-        return isNormalized(path) ? path : resolve(encode(path));
+        return isNormalized(path) ? path : resolve(escape(path, RequestPath::isAllowed));
     }
 
     private static boolean isNormalized(String path) {
         char last = '/';
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);
-            if (c >= ALLOWED.length || !ALLOWED[c] || (last == '/' && (c == '/' || c == '.'))) {
+            if (!isAllowed(c) || (last == '/' && (c == '/' || c == '.'))) {
                 return false;
             }
             last = c;
@@ -60,28 +61,23 @@ final class RequestPath {
         return true;
     }
 
-    private static String encode(String path) {
-        StringBuilder encoded = new StringBuilder(path.length() + 16);
-        for (int i = 0; i < path.length(); i++) {
-            char c = path.charAt(i);
-            if (c < ALLOWED.length && ALLOWED[c]) {
-                encoded.append(c);
-            } else {
-                encoded.append('%').append(hexDigit(c >> 4)).append(hexDigit(c));
-            }
-        }
-        return encoded.toString();
-    }
-
     /** Percent-encodes the bytes beyond ASCII in a query. Each arrives as one character, which would be sent on as two bytes of UTF-8. */
     static String escapeNonAscii(String query) {
-        StringBuilder encoded = new StringBuilder(query.length());
-        for (int i = 0; i < query.length(); i++) {
-            char c = query.charAt(i);
-            if (c >= 0x80 && c <= 0xff) {
-                encoded.append('%').append(hexDigit(c >> 4)).append(hexDigit(c));
-            } else {
+        return escape(query, c -> c < 0x80 || c > 0xff);
+    }
+
+    private static boolean isAllowed(int c) {
+        return c < ALLOWED.length && ALLOWED[c];
+    }
+
+    private static String escape(String text, IntPredicate isKept) {
+        StringBuilder encoded = new StringBuilder(text.length() + 16);
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (isKept.test(c)) {
                 encoded.append(c);
+            } else {
+                encoded.append('%').append(hexDigit(c >> 4)).append(hexDigit(c));
             }
         }
         return encoded.toString();

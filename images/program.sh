@@ -16,8 +16,8 @@ archive() {
 # A container whose root file system is read-only has no place to unpack native libraries.
 native_libraries() {
   case $(uname -m) in
-  x86_64) netty=x86_64 sqlite=x86_64 ;;
-  aarch64) netty=aarch_64 sqlite=aarch64 ;;
+  x86_64) netty=x86_64 sqlite=x86_64 foreign=aarch64 ;;
+  aarch64) netty=aarch_64 sqlite=aarch64 foreign=amd64 ;;
   *)
     echo "no native libraries are known for $(uname -m) (expected: x86_64 or aarch64)" >&2
     exit 1
@@ -26,6 +26,7 @@ native_libraries() {
   unzip -q "$1" "META-INF/native/libnetty_*_$netty.so" "org/sqlite/native/Linux/$sqlite/*" -d "$work"
   mkdir "$2"
   find "$work" -name '*.so' -exec cp {} "$2" \;
+  rm -rf "$(dirname "$2")/modules/aes/linux-$foreign"
 }
 
 classes=${jar%.jar}.classlist

@@ -15,6 +15,7 @@
     <!-- The runnable jar. -->
     <program>${project.artifactId}</program>
     <program.class>dev.inlay.sidecar.Daprd</program.class>
+    <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -246,6 +247,35 @@
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.directory}/modules</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Unpacked, because a read-only file system has no place for the native library. See NativeAes. -->
+            <id>native-aes</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <!-- The folder is deleted whenever the sidecar is out of date. -->
+              <markersDirectory>${project.build.directory}/modules/aes</markersDirectory>
+              <includes>com/**</includes>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>software.amazon.cryptools</groupId>
+                  <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+                  <version>${corretto-crypto.version}</version>
+                  <classifier>linux-x86_64</classifier>
+                  <outputDirectory>${project.build.directory}/modules/aes/linux-amd64</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>software.amazon.cryptools</groupId>
+                  <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+                  <version>${corretto-crypto.version}</version>
+                  <classifier>linux-aarch_64</classifier>
+                  <outputDirectory>${project.build.directory}/modules/aes/linux-aarch64</outputDirectory>
+                </artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
         </executions>

@@ -179,7 +179,8 @@
       <tarfileset dir="${root}" includes="LICENSE" prefix="${name}"/>
       <tarfileset dir="${root}/cli/src/main/launcher" prefix="${name}"/>
       <tarfileset dir="${root}/cli/target" includes="inlay-cli.jar" prefix="${name}"/>
-      <tarfileset dir="${root}/sidecar/target" includes="inlay-sidecar.jar,inlay-sidecar.classlist,modules/*" prefix="${name}"/>
+      <tarfileset dir="${root}/sidecar/target" includes="inlay-sidecar.jar,inlay-sidecar.classlist,modules/*,modules/aes/*/com/**"
+                  prefix="${name}"/>
       <tarfileset dir="${root}/control-plane/target" includes="inlay-control-plane.jar,inlay-control-plane.classlist"
                   prefix="${name}"/>
       <tarfileset dir="src/main/archive/bin" filemode="755" prefix="${name}/bin"/>

@@ -4,6 +4,8 @@ import dev.inlay.error.CryptoError;
 import dev.inlay.error.InlayException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.Security;
 import java.util.Arrays;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
@@ -21,6 +23,7 @@ final class Segments {
     /** The plaintext of each segment but the last. */
     static final int SIZE = 64 << 10;
 
+    private static final String AES_GCM = "AES/GCM/NoPadding";
     private static final int TAG_SIZE = 16;
     private static final int NONCE_SIZE = 12;
     private static final long MAX_NUMBER = 0xffff_ffffL;
@@ -43,10 +46,16 @@ final class Segments {
             throws GeneralSecurityException {
         this.encrypts = encrypts;
         this.isAes = algorithm == DataCipher.AES_GCM;
-        this.cipher = Cipher.getInstance(isAes ? "AES/GCM/NoPadding" : "ChaCha20-Poly1305");
+        this.cipher = isAes ? aesGcm() : Cipher.getInstance("ChaCha20-Poly1305");
         this.key = new SecretKeySpec(fileKey.payloadKey(), isAes ? "AES" : "ChaCha20");
         this.noncePrefix = fileKey.noncePrefix();
         this.header = header;
+    }
+
+    /** A sidecar has this provider, because its JVM does not use the processor's AES instructions. */
+    private static Cipher aesGcm() throws GeneralSecurityException {
+        Provider fast = Security.getProvider("AmazonCorrettoCryptoProvider");
+        return fast == null ? Cipher.getInstance(AES_GCM) : Cipher.getInstance(AES_GCM, fast);
     }
 
     static Segments encrypting(FileKey key, DataCipher algorithm, byte[] header) throws GeneralSecurityException {

@@ -23,14 +23,6 @@ class LauncherTests {
                 .contains("-XX:+ExitOnOutOfMemoryError");
     }
 
-    @Test
-    void only_a_process_that_asks_for_fast_aes_gets_the_c2_compiler() throws Exception {
-        assertThat(launched("echo \"$@\"", "DAPRD_FAST_AES= /bin/sh src/main/launcher/daprd"))
-                .doesNotContain("-XX:TieredStopAtLevel=4");
-        assertThat(launched("echo \"$@\"", "DAPRD_FAST_AES=true /bin/sh src/main/launcher/daprd"))
-                .containsSubsequence("-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=4", "provider.GHASH::*");
-    }
-
     /** Java never heeds them otherwise. */
     @Test
     @EnabledOnOs(OS.LINUX)

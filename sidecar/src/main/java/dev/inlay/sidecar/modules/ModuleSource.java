@@ -28,7 +28,13 @@ public final class ModuleSource implements ComponentFactorySource {
     @Override
     public @Nullable ComponentFactory find(String type) {
         // Who has written a pluggable component of such a type keeps it.
-        return has(type) && !new PluggableComponentSource().hasSocket(type) ? ModuleFolder.find(type.strip()) : null;
+        if (!has(type) || new PluggableComponentSource().hasSocket(type)) {
+            return null;
+        }
+        if (type.strip().toLowerCase(Locale.ROOT).startsWith("crypto.")) {
+            NativeAes.install();
+        }
+        return ModuleFolder.find(type.strip());
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +51,8 @@ class SidecarModulesTests {
 
     private static final Path SIDECAR =
             Path.of("../../sidecar/target/bin/daprd").toAbsolutePath();
+
+    private static final String KEYS = "/v1.0-alpha1/crypto/keys/";
 
     private static final Map<String, String> APP_RESPONSES = Map.of(
             "/dapr/config", "{\"entities\": [\"Cart\"]}",
@@ -246,19 +251,39 @@ class SidecarModulesTests {
         assertThat(received.getContent()).asString().contains("<p>Grüße</p>");
     }
 
-    @Test
-    void a_key_in_a_folder_encrypts_and_decrypts() throws IOException, InterruptedException {
-        String keys = "/v1.0-alpha1/crypto/keys/";
+    /** The sizes are around those of a segment. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6, 65_536, 65_537, 150_000})
+    void a_key_in_a_folder_encrypts_and_decrypts(int size) throws IOException, InterruptedException {
+        String text = "a card".repeat(size).substring(0, size);
         byte[] message = bodyOf(sidecar.send(
-                "PUT", keys + "encrypt", "a card", "dapr-key-name", "cards", "dapr-key-wrap-algorithm", "A256KW"));
-        HttpRequest decrypt = HttpRequest.newBuilder(sidecar.uri(keys + "decrypt"))
+                "PUT", KEYS + "encrypt", text, "dapr-key-name", "cards", "dapr-key-wrap-algorithm", "A256KW"));
+
+        assertThat(message).asString(UTF_8).startsWith("dapr.io/enc/v1").doesNotContain("a card");
+        assertThat(bodyOf(decrypt(message))).asString(UTF_8).isEqualTo(text);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void the_native_library_decrypts_a_message_of_the_jdk_unless_it_was_changed()
+            throws IOException, InterruptedException {
+        byte[] message = Base64.getMimeDecoder().decode("""
+                ZGFwci5pby9lbmMvdjEKeyJrIjoiY2FyZHMiLCJrdyI6MSwid2ZrIjoiN0ZjTXJsTTdMYVByWkY1NllCWG4yMEpwL25XaTk1RVh6
+                c0hxck9YZ1VzbFRYakI1NFNnNjhBPT0iLCJjcGgiOjEsIm5wIjoiak55UUtyQU8rdz09In0KUENJUjJIVzhJVE5BZWZtQVFHNkI3
+                Mk5WZHVhem1YVGFiTFdsdFJkS1c4az0KdV0Kco3gxxjiAo0TRzCyDcfg/fDw8A==
+                """);
+
+        assertThat(sidecar.log()).anyMatch(line -> line.contains("AES-GCM uses AmazonCorrettoCryptoProvider"));
+        assertThat(bodyOf(decrypt(message))).asString(UTF_8).isEqualTo("a card");
+        message[message.length - 1]++;
+        assertThat(decrypt(message).body()).asString(UTF_8).contains("segment").doesNotContain("a card");
+    }
+
+    private static HttpResponse<byte[]> decrypt(byte[] message) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(sidecar.uri(KEYS + "decrypt"))
                 .timeout(Calls.TIMEOUT)
                 .PUT(BodyPublishers.ofByteArray(message))
                 .build();
-
-        assertThat(message).asString(UTF_8).startsWith("dapr.io/enc/v1").doesNotContain("a card");
-        assertThat(bodyOf(HttpClient.newHttpClient().send(decrypt, BodyHandlers.ofByteArray())))
-                .asString(UTF_8)
-                .isEqualTo("a card");
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofByteArray());
     }
 }

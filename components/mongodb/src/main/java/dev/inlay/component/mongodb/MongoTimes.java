@@ -18,8 +18,8 @@ final class MongoTimes {
     private MongoTimes() {}
 
     /**
-     * Has only alternatives, each of which tests one value. So an index serves it, and it holds for an array if it does for one
-     * element.
+     * Has alternatives, each of which tests one value, so it holds for an array if it does for one element. The range beside them
+     * follows from each alternative. It is for the index: MongoDB intersects the ranges of two conditions, but not their alternatives.
      *
      * @param operator neither EQ nor NEQ
      */
@@ -36,14 +36,16 @@ final class MongoTimes {
         if (operator == Operator.GTE || operator == Operator.LTE) {
             alternatives.add(Filters.in(path, same));
         }
-        if (operator == Operator.LT || operator == Operator.LTE) {
+        boolean isEarlier = operator == Operator.LT || operator == Operator.LTE;
+        if (isEarlier) {
             alternatives.add(Filters.lt(path, time.padded()));
             alternatives.add(Filters.in(path, earlier));
         } else {
             alternatives.add(Filters.gt(path, time.high()));
             alternatives.add(Filters.in(path, laterInSecond(time.low(), fraction)));
         }
-        return Filters.or(alternatives);
+        Bson range = isEarlier ? Filters.lte(path, time.high()) : Filters.gte(path, time.low());
+        return Filters.and(range, Filters.or(alternatives));
     }
 
     /** A pattern for each digit at which a fraction can be greater. MongoDB would search the whole index for one with a bar. */

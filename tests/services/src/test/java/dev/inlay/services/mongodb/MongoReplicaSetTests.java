@@ -296,12 +296,15 @@ class MongoReplicaSetTests extends StateStoreKit {
     @Test
     void anIndexServesAQueryThatComparesAndSortsTimestamps() {
         Instant start = Instant.parse("2025-03-01T10:00:00Z");
-        await(store().bulk(IntStream.range(0, 200)
+        await(store().bulk(IntStream.range(0, 400)
                 .<StoreOperation>mapToObj(i -> set("k" + i, "{\"at\":\"" + start.plusMillis(500L * i) + "\"}"))
                 .toList()));
         String index = all(server.documents().createIndex(BsonDocument.parse("{'value.at': 1, _id: 1}")))
                 .get(0);
         Filter later = new Compare(Operator.GTE, "at", start.plusMillis(500));
+        List<Filter> period = List.of(
+                new Compare(Operator.GTE, "at", start.plusMillis(99_500)),
+                new Compare(Operator.LT, "at", start.plusMillis(100_750)));
         server.command("daprStore", "{profile: 2}");
         try {
             StateQuery query = new StateQuery(later, List.of(new StateQuery.Sort("at", false)), 3, null, Map.of());
@@ -309,6 +312,7 @@ class MongoReplicaSetTests extends StateStoreKit {
             assertThat(result(store().query(query)).items())
                     .map(StoreGetResult::key)
                     .containsExactly("k1", "k2", "k3");
+            assertThat(found(new StateQuery.And(period))).containsExactly("k199", "k200", "k201");
         } finally {
             server.command("daprStore", "{profile: 0}");
             all(server.documents().dropIndex(index));

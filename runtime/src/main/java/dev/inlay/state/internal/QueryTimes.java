@@ -16,6 +16,8 @@ public final class QueryTimes {
     public static final String PATTERN = "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,9})?Z$";
 
     private static final Pattern TIMESTAMP = Pattern.compile(PATTERN);
+    private static final Pattern WITHIN_SECOND =
+            Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.+-]|Z\\z)");
     private static final int SECOND_LENGTH = "2025-03-01T10:00:00".length();
 
     private QueryTimes() {}
@@ -36,12 +38,16 @@ public final class QueryTimes {
                 || !(operand(condition.value()) instanceof String text)) {
             return null;
         }
-        return bound(text);
+        return isTimestamp(text) ? secondOf(text) : null;
     }
 
-    /** Null if the text is no timestamp. */
-    static @Nullable Bound bound(String text) {
-        if (!TIMESTAMP.matcher(text).matches()) {
+    private static boolean isTimestamp(String text) {
+        return TIMESTAMP.matcher(text).matches();
+    }
+
+    /** The second of a timestamp, or of another text that sorts among timestamps, such as a time with an offset. Otherwise null. */
+    static @Nullable Bound secondOf(String text) {
+        if (!WITHIN_SECOND.matcher(text).lookingAt()) {
             return null;
         }
         String second = text.substring(0, SECOND_LENGTH);
@@ -55,7 +61,7 @@ public final class QueryTimes {
 
     /** A timestamp with nine digits of fraction; any other text unchanged. */
     public static String padded(String text) {
-        if (!TIMESTAMP.matcher(text).matches()) {
+        if (!isTimestamp(text)) {
             return text;
         }
         String fraction = text.substring(SECOND_LENGTH + 1).replace("Z", "");

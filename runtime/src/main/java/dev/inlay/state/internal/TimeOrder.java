@@ -28,7 +28,7 @@ public final class TimeOrder {
      * Includes all rows that can change places with a certain row. That it may include others does no harm.
      *
      * @param equal the JSON values that these rows have at earlier sort keys
-     * @param key the first sort key at which the row has a timestamp
+     * @param key the first sort key at which the row has a timestamp, or a text that a timestamp can change places with
      * @param time these rows have a text from its {@code low} to its {@code high} at this key
      */
     public record Second(Map<String, String> equal, String key, QueryTimes.Bound time) {}
@@ -43,7 +43,7 @@ public final class TimeOrder {
     public record Window(long start, long size, long pageStart) {}
 
     /**
-     * Empty if the page has no timestamp at a sort key, and is in order already.
+     * Empty if no row of the page can change its place.
      *
      * @param offset the rows before the page
      * @param page sorted as text; with one row more than the limit if there is a further page
@@ -79,7 +79,7 @@ public final class TimeOrder {
             if (json == null || json[0] == '[' || json[0] == '{' || json[0] == 'n') {
                 continue;
             }
-            QueryTimes.Bound time = json[0] == '"' ? QueryTimes.bound(JsonText.text(json)) : null;
+            QueryTimes.Bound time = json[0] == '"' ? QueryTimes.secondOf(JsonText.text(json)) : null;
             if (time != null) {
                 return new Second(equal, sort.key(), time);
             }

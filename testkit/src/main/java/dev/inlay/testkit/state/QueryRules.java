@@ -120,6 +120,20 @@ interface QueryRules extends StateRules {
                 .isEqualTo(all);
     }
 
+    @Test
+    default void pages_have_each_value_once_if_times_with_and_without_an_offset_share_a_second() {
+        underTest().requires(StateFeature.QUERY_API);
+        List<String> all = new ArrayList<>();
+        for (String second : List.of("00Z", "00.1+00:00", "00.2+00:00", "00.3", "00.4+00:00", "00.5Z[UTC]", "01Z")) {
+            String name = "t" + all.size();
+            writePerson(name, "2025-03-01T10:00:" + second, 1);
+            all.add("app||" + name);
+        }
+
+        assertThat(pagesOfTwo(List.of(new Sort("city", false)))).containsExactlyInAnyOrderElementsOf(all);
+        assertThat(pagesOfTwo(List.of(new Sort("city", true)))).containsExactlyInAnyOrderElementsOf(all);
+    }
+
     private List<String> pagesOfTwo(List<Sort> sort) {
         List<String> found = new ArrayList<>();
         String token = null;

@@ -53,7 +53,12 @@ record QueryStatement(StateTable table, StateQuery query, long offset) {
                 .collect(Collectors.joining());
         return earlier + json(second.key()) + " between "
                 + jsonText(second.time().low()) + " and "
-                + jsonText(second.time().high());
+                + high(second.time(), QueryStatement::jsonText);
+    }
+
+    /** The greatest timestamp of a second depends on the collation of the database: in Czech, digits follow letters. */
+    private static String high(QueryTimes.Bound time, UnaryOperator<String> literal) {
+        return "greatest(" + literal.apply(time.high()) + ", " + literal.apply(time.low() + ".999999999Z") + ")";
     }
 
     private static String jsonText(String time) {
@@ -133,7 +138,7 @@ record QueryStatement(StateTable table, StateQuery query, long offset) {
     private static String timeComparison(Operator operator, String key, QueryTimes.Bound time) {
         String range = operator == Operator.GT || operator == Operator.GTE
                 ? " >= " + literal(time.low())
-                : " <= " + literal(time.high());
+                : " <= " + high(time, QueryStatement::literal);
         return "(" + text(key) + range + " and case when " + isTimestamp(key) + " then " + padded(key) + " else "
                 + text(key) + " end" + sign(operator) + literal(time.padded()) + ")";
     }

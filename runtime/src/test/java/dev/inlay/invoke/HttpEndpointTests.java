@@ -111,6 +111,19 @@ class HttpEndpointTests {
     }
 
     @Test
+    void aResponseCanHaveHeadersAsLongAsThoseOfAnApplication() {
+        String policy = "x".repeat(60 << 10);
+        int port = serve(
+                HttpServer.create().handle((request, response) -> response.header("content-security-policy", policy)
+                        .sendString(Mono.just("ok"))));
+
+        InvokeResponse response = exchange(request("http://127.0.0.1:" + port, "GET", "", ""));
+
+        assertThat(response.headers().first("content-security-policy")).isEqualTo(policy);
+        assertThat(text(response)).isEqualTo("ok");
+    }
+
+    @Test
     void errorsAndRedirectsAreReturnedUnchanged() {
         int port = serve(HttpServer.create().route(routes -> routes.get(
                         "/moved", (request, response) -> response.sendRedirect("/elsewhere"))

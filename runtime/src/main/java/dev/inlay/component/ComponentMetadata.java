@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Names and aliases are case-insensitive. Immutable.
  */
 public final class ComponentMetadata {
-
-    private static final Set<String> TRUE = Set.of("true", "t", "1", "y", "yes", "on");
-    private static final Set<String> FALSE = Set.of("false", "f", "0", "n", "no", "off");
 
     private final Map<String, String> values;
     private final Map<String, String> secretNames;
@@ -117,7 +115,7 @@ public final class ComponentMetadata {
         }
         return switch (field.kind()) {
             case STRING -> true;
-            case BOOL -> TRUE.contains(lower(value)) || FALSE.contains(lower(value));
+            case BOOL -> BooleanText.isTrue(value) || BooleanText.isFalse(value);
             case NUMBER -> isNumber(value);
             case DURATION -> isDuration(value);
             case BYTE_SIZE -> value.strip().matches("\\d+(\\.\\d+)?([KMGT]i?|k)?B?");
@@ -159,10 +157,6 @@ public final class ComponentMetadata {
         }
     }
 
-    private static String lower(String value) {
-        return value.strip().toLowerCase(Locale.ROOT);
-    }
-
     /** The text of a field or its default; null if there is neither, or if it is empty. */
     public @Nullable String find(String name) {
         String value = values.get(name);
@@ -180,7 +174,7 @@ public final class ComponentMetadata {
 
     /** Whether a text means true for Dapr, as {@code yes} and {@code 1}. */
     public static boolean isTrue(String value) {
-        return TRUE.contains(lower(value));
+        return BooleanText.isTrue(value);
     }
 
     /** Whether a field is true; false if it is absent. */

@@ -2,6 +2,7 @@ package dev.inlay.pubsub;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.text.BooleanText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,12 @@ public record Subscription(
             Map<String, String> metadata,
             Type type) {
         this(pubsub, topic, routes, deadLetterTopic, metadata, null, type);
+    }
+
+    /** Whether every message is the data of an event. The words for true are those of a publication. */
+    boolean isRaw() {
+        String name = EventEnvelope.RAW_PAYLOAD;
+        return BooleanText.ofMetadata(name, metadata.getOrDefault(name, ""), value -> value.matches("(?i)true|t|1"));
     }
 
     /** Whether the broker delivers the same messages for both, so that only the routes can differ. */

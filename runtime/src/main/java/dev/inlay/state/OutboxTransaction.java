@@ -1,7 +1,7 @@
 package dev.inlay.state;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.component.ComponentMetadata;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.PublishRequest;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ record OutboxTransaction(List<StoreOperation> operations, Map<String, PublishReq
     }
 
     private static boolean isProjection(StoreSet set) {
-        return ComponentMetadata.isTrue(set.metadata().getOrDefault(PROJECTION, ""));
+        return BooleanText.ofMetadata(PROJECTION, set.metadata().getOrDefault(PROJECTION, ""));
     }
 
     /**

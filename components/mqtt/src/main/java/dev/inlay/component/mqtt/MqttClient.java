@@ -2,9 +2,9 @@ package dev.inlay.component.mqtt;
 
 import com.hivemq.client.mqtt.datatypes.MqttTopic;
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.ComponentMetadata;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,9 +102,9 @@ final class MqttClient {
     private boolean retains(String value) {
         if (value.isEmpty()) {
             return settings.retain();
-        } else if (ComponentMetadata.isTrue(value)) {
+        } else if (BooleanText.isTrue(value)) {
             return true;
-        } else if (value.matches("(?i)false|f|0|no|n|off")) {
+        } else if (BooleanText.isFalse(value)) {
             return false;
         }
         throw new IllegalArgumentException("the metadata 'retain' is '" + value + "' (expected: true or false)");

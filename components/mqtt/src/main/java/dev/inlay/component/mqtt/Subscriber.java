@@ -1,12 +1,12 @@
 package dev.inlay.component.mqtt;
 
 import com.hivemq.client.mqtt.datatypes.MqttTopicFilter;
-import dev.inlay.component.ComponentMetadata;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.time.TimeSource;
 import java.util.Map;
 import java.util.function.Function;
@@ -33,6 +33,7 @@ final class Subscriber implements EventSource<Received> {
             boolean unsubscribes) {
 
         private static final int CONCURRENCY = 100;
+        private static final String UNSUBSCRIBES = "unsubscribeOnClose";
 
         /** @throws IllegalArgumentException if the topic or the metadata of the subscription is invalid */
         static Terms of(String topic, int batchSize, Map<String, String> metadata, MqttSettings settings) {
@@ -42,7 +43,7 @@ final class Subscriber implements EventSource<Received> {
                     !metadata.containsKey(DeliverySettings.CONCURRENCY),
                     settings.qos() > 0,
                     settings.cleanSession()
-                            || ComponentMetadata.isTrue(metadata.getOrDefault("unsubscribeOnClose", "")));
+                            || BooleanText.ofMetadata(UNSUBSCRIBES, metadata.getOrDefault(UNSUBSCRIBES, "")));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.time.Durations;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.SetArgs;
@@ -55,12 +56,17 @@ final class RedisBinding implements OutputBinding {
                         throw BindingException.invalidRequest("redis binding: missing key in request metadata");
                     }
                     return request.operation().equals("get")
-                            ? get(key, "true".equals(request.metadata().get("delete")))
+                            ? get(key, deletes(request))
                             : change(key, request).then(Mono.<BindingResponse>empty());
                 })
                 .onErrorMap(
                         error -> says(error, OF_VALUE),
                         error -> BindingException.invalidRequest(ErrorMessages.of(error)));
+    }
+
+    /** As in Dapr, no other word for true deletes the key. */
+    private static boolean deletes(BindingRequest request) {
+        return BooleanText.ofMetadata("delete", request.metadata().getOrDefault("delete", ""), "true"::equals);
     }
 
     private Mono<BindingResponse> get(String key, boolean deletes) {

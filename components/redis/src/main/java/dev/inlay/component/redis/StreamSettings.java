@@ -4,9 +4,9 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.pubsub.SubscribeRequest;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * The settings of {@code pubsub.redis} besides those of the connection.
@@ -83,8 +83,8 @@ record StreamSettings(
     }
 
     boolean isSingleActive(SubscribeRequest request) {
-        Map<String, String> own = request.metadata();
-        return own.containsKey(SINGLE_ACTIVE) ? Boolean.parseBoolean(own.get(SINGLE_ACTIVE)) : singleActive;
+        String own = request.metadata().get(SINGLE_ACTIVE);
+        return own == null ? singleActive : BooleanText.ofMetadata(SINGLE_ACTIVE, own, Boolean::parseBoolean);
     }
 
     Duration lease() {

@@ -4,6 +4,7 @@ import dev.inlay.binding.BindingRequest;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.text.BooleanText;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Objects;
@@ -82,6 +83,6 @@ final class S3Settings {
     }
 
     boolean flag(String field, BindingRequest request) {
-        return ComponentMetadata.isTrue(text(field, request));
+        return BooleanText.ofMetadata(field, text(field, request));
     }
 }

@@ -6,7 +6,7 @@ import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.internal.DataOrigin;
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.ComponentMetadata;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.internal.text.PaddedBase64;
 import dev.inlay.internal.text.QuotedText;
 import java.util.Arrays;
@@ -40,7 +40,7 @@ final class FileContent {
         if (choice.isEmpty()) {
             return guessed(data, origin);
         }
-        if (!ComponentMetadata.isTrue(choice)) {
+        if (!BooleanText.ofMetadata(DECODE, choice)) {
             return origin == DataOrigin.TEXT ? QuotedText.unquote(data) : data;
         }
         byte[] decoded = PaddedBase64.decode(QuotedText.unquote(data));

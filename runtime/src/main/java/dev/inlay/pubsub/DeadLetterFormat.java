@@ -13,15 +13,12 @@ import java.util.Map;
 /** Converts the events of one subscription to dead letters and back, and recognizes them among those of others. */
 record DeadLetterFormat(String appId, Subscription subscription) {
 
-    private static final int MAX_REASON = 300;
     private static final String EXPIRATION = "expiration";
 
     /** The dead letter for a message. Its data are unchanged. */
     BrokerMessage letter(BrokerMessage message, String reason) {
         Map<String, String> metadata = plain(message.metadata());
-        // Metadata can become headers, which must not contain everything.
-        String text = reason.replaceAll("[^\\x20-\\x7e]+", " ");
-        metadata.put(DeadLetterMetadata.REASON, text.substring(0, Math.min(text.length(), MAX_REASON)));
+        metadata.put(DeadLetterMetadata.REASON, DeadLetterMetadata.reason(reason));
         metadata.put(DeadLetterMetadata.APP_ID, escaped(appId));
         metadata.put(DeadLetterMetadata.SOURCE_TOPIC, escaped(subscription.topic()));
         return new BrokerMessage(subscription.deadLetterTopic(), message.data(), metadata);
@@ -31,7 +28,7 @@ record DeadLetterFormat(String appId, Subscription subscription) {
     BrokerMessage replayed(BrokerMessage letter, String topic) {
         Map<String, String> metadata = plain(letter.metadata());
         metadata.keySet().removeIf(name -> EXPIRATION.equals(BinaryMode.attribute(name)));
-        Map<String, byte[]> event = isRaw(subscription) ? new HashMap<>() : attributes(letter);
+        Map<String, byte[]> event = subscription.isRaw() ? new HashMap<>() : attributes(letter);
         return new BrokerMessage(
                 topic, event.remove(EXPIRATION) == null ? letter.data() : JsonText.object(event), metadata);
     }
@@ -68,10 +65,10 @@ record DeadLetterFormat(String appId, Subscription subscription) {
         byte[] attribute = attributes(letter).get("topic");
         String topic = attribute == null || attribute[0] != '"' ? "" : JsonText.text(attribute);
         if (topic.isEmpty()) {
-            return isRaw(subscription)
+            return subscription.isRaw()
                     || ofBroker.stream()
                             .noneMatch(other ->
-                                    isRaw(other) && other.deadLetterTopic().equals(subscription.deadLetterTopic()));
+                                    other.isRaw() && other.deadLetterTopic().equals(subscription.deadLetterTopic()));
         }
         // An event keeps its first topic when the subscriber of a dead letter topic does not accept it either.
         return topic.equals(subscription.topic())
@@ -79,10 +76,6 @@ record DeadLetterFormat(String appId, Subscription subscription) {
                 || ofBroker.stream()
                         .anyMatch(other -> other.topic().equals(topic)
                                 && other.deadLetterTopic().equals(subscription.topic()));
-    }
-
-    private static boolean isRaw(Subscription subscription) {
-        return Boolean.parseBoolean(subscription.metadata().get(EventEnvelope.RAW_PAYLOAD));
     }
 
     /** None if the data are no CloudEvent. */

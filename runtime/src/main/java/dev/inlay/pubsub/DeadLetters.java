@@ -21,6 +21,11 @@ final class DeadLetters {
     /** Dapr's limit. It does not depend on the time that the delivery has taken. */
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
+    /** Nobody has asked for the broker's own topic, so a faulty producer must not fill the database through it. */
+    private static final long MAX_OWN_MESSAGES = 10_000;
+
+    private static final long MAX_OWN_BYTES = 256L << 20;
+
     private final Subscription subscription;
     private final DeadLetterFormat format;
     private final Publisher publisher;
@@ -57,7 +62,9 @@ final class DeadLetters {
             return "it goes to the topic " + subscription.deadLetterTopic();
         }
         return switch (place(message)) {
-            case TOPIC -> "it is kept; to replay it, give the subscription the deadLetterTopic " + OwnDeadLetters.TOPIC;
+            case TOPIC ->
+                "it is kept if there is room; to replay it, give the subscription the deadLetterTopic "
+                        + OwnDeadLetters.TOPIC;
             case SERVER -> "it goes to the dead letters of the broker, if the broker has any";
             case NONE -> "it is dropped, because the subscription has no deadLetterTopic";
         };
@@ -99,10 +106,23 @@ final class DeadLetters {
     }
 
     /** Not through the publisher, because the scopes of topics apply to what the application names. */
-    private static Mono<Void> addToOwnTopic(MessageBroker broker, String topicPrefix, BrokerMessage letter) {
+    private Mono<Void> addToOwnTopic(MessageBroker broker, String topicPrefix, BrokerMessage letter) {
         String topic = topicPrefix + OwnDeadLetters.TOPIC;
         return broker.createGroup(topic, Subscription.DEAD_LETTER_GROUP)
-                .then(Mono.defer(() -> broker.publish(new BrokerMessage(topic, letter.data(), letter.metadata()))));
+                .then(Mono.defer(() -> ((OwnDeadLetters) broker).deadLetterUsage(topic)))
+                .filter(usage -> usage.messages() >= MAX_OWN_MESSAGES || usage.bytes() >= MAX_OWN_BYTES)
+                .doOnNext(usage -> LOG.error(
+                        "A message of topic {} in {} is dropped, because the topic {} is full: it has {} messages and {} bytes"
+                                + " (cure: replay or discard them, or give the subscription a deadLetterTopic)",
+                        subscription.topic(),
+                        subscription.pubsub(),
+                        topic,
+                        usage.messages(),
+                        usage.bytes()))
+                .hasElement()
+                .flatMap(isFull -> isFull
+                        ? Mono.<Void>empty()
+                        : broker.publish(new BrokerMessage(topic, letter.data(), letter.metadata())));
     }
 
     /** Lets the broker keep the dead letters. Never fails, because the subscription works without. */

@@ -4,6 +4,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.message.MessageHeaders;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ final class Delivery implements MessageBroker.MessageHandler {
         this.deadLetters = deadLetters;
         this.isStopping = isStopping;
         this.skipsFailedRules = skipsFailedRules;
-        this.isRaw = Boolean.parseBoolean(subscription.metadata().get(EventEnvelope.RAW_PAYLOAD));
+        this.isRaw = subscription.isRaw();
     }
 
     @Override
@@ -120,13 +121,16 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     /** Each attempt would fail in the same way, and the message would hold up those behind it for ever. */
     private Mono<DeliveryStatus> undeliverable(BrokerMessage message, String reason, String logged) {
-        LOG.warn(
-                "A message of topic {} in {} is not delivered again: {}; {}",
-                message.topic(),
-                subscription.pubsub(),
-                logged,
-                deadLetters.fateOfUndeliverable(message));
-        return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.undeliverable(reason)));
+        return Mono.deferContextual(view -> {
+            LOG.warn(
+                    "A message of topic {} in {}{} is not delivered again: {}; {}",
+                    message.topic(),
+                    subscription.pubsub(),
+                    MessagePosition.forLog(view),
+                    logged,
+                    deadLetters.fateOfUndeliverable(message));
+            return notSent(message, MessageHeaders.empty(), Mono.just(DeliveryStatus.undeliverable(reason)));
+        });
     }
 
     /** Counts an event that the application does not get. */

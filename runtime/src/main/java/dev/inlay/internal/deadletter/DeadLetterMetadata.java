@@ -21,7 +21,15 @@ public final class DeadLetterMetadata {
     /** All of them. */
     public static final List<String> NAMES = List.of(REASON, APP_ID, SOURCE_TOPIC, REQUEUED);
 
+    private static final int MAX_REASON = 300;
+
     private DeadLetterMetadata() {}
+
+    /** The value of {@link #REASON}. Metadata can become headers, which must not contain everything. */
+    public static String reason(String text) {
+        String ascii = text.replaceAll("[^\\x20-\\x7e]+", " ");
+        return ascii.substring(0, Math.min(ascii.length(), MAX_REASON));
+    }
 
     /** Whether the message is a dead letter, to which no time to live and no trimming applies. */
     public static boolean isDeadLetter(Map<String, String> metadata) {

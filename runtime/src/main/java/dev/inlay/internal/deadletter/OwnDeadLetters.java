@@ -1,6 +1,7 @@
 package dev.inlay.internal.deadletter;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /** A broker that can keep a message which cannot be read or routed, although its subscription has no dead letter topic. */
 public interface OwnDeadLetters {
@@ -16,6 +17,18 @@ public interface OwnDeadLetters {
         TOPIC,
         /** Its handler fails with an {@link UndeliverableException}, and the broker does not deliver it again. */
         SERVER
+    }
+
+    /**
+     * What waits in a topic for the group of dead letters.
+     *
+     * @param bytes of data and metadata
+     */
+    record Usage(long messages, long bytes) {}
+
+    /** Empty unless the place is {@link Place#TOPIC}. */
+    default Mono<Usage> deadLetterUsage(String topic) {
+        return Mono.empty();
     }
 
     /** Does not change. */

@@ -1,26 +1,22 @@
 package dev.inlay.testkit.pubsub;
 
-import static dev.inlay.pubsub.Subscription.DEAD_LETTER_GROUP;
 import static dev.inlay.testkit.component.Calls.await;
-import static dev.inlay.testkit.pubsub.RejectingApplication.PUBSUB;
+import static dev.inlay.testkit.pubsub.BrokerChecks.eventually;
+import static dev.inlay.testkit.pubsub.BrokerChecks.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
-import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.MessageBroker;
-import dev.inlay.pubsub.RawTopicClient;
 import dev.inlay.pubsub.SubscribeRequest;
-import dev.inlay.pubsub.Subscription;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.ComponentRules;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.FailoverCheck;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -37,7 +33,6 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -454,9 +449,8 @@ public abstract class MessageBrokerKit implements ComponentRules {
         }
 
         assertThat(await(broker().countWaiting(topic, "later"))).isEqualTo(3);
-        assertThat(await(broker().peek(topic, "later", 2)
-                        .map(MessageBrokerKit::text)
-                        .collectList()))
+        assertThat(await(
+                        broker().peek(topic, "later", 2).map(BrokerChecks::text).collectList()))
                 .isEqualTo(canPeek() ? List.of("a", "b") : List.of());
 
         List<String> received = new CopyOnWriteArrayList<>();
@@ -498,76 +492,18 @@ public abstract class MessageBrokerKit implements ComponentRules {
 
     @Test
     void dead_letters_in_a_shared_topic_are_discarded_and_replayed_for_one_subscription() throws Exception {
-        String orders = topic + "-orders";
-        String payments = topic + "-payments";
-        await(broker().createGroup(topic, DEAD_LETTER_GROUP));
-        assumeTrue(await(broker().countWaiting(topic, DEAD_LETTER_GROUP)) != null, "the broker keeps no dead letters");
-        try (RejectingApplication application =
-                new RejectingApplication(createBroker(), topic, List.of(orders, payments))) {
-            for (int i = 1; i <= 3; i++) {
-                application.reject(payments, "payment-" + i);
-                application.reject(orders, "order-" + i);
-            }
-            RawTopicClient letters = application.deadLetters();
-            assertThat(await(letters.deadLetters(PUBSUB, orders, 10)))
-                    .extracting(BrokerMessage::key)
-                    .containsExactlyInAnyOrderElementsOf(
-                            canPeek() ? List.of("order-1", "order-2", "order-3") : List.of());
+        new DeadLetterChecks(broker(), this::createBroker, topic).sharedTopic(canPeek());
 
-            await(letters.discard(PUBSUB, orders));
-            // The payments have no subscriber, and had none.
-            await(letters.replay(PUBSUB, payments));
-
-            eventually(
-                    () -> assertThat(await(broker().countWaiting(payments, ""))).isEqualTo(3));
-            eventually(() -> assertThat(await(broker().countWaiting(topic, DEAD_LETTER_GROUP)))
-                    .isZero());
-        }
         List<BrokerMessage> replayed = new CopyOnWriteArrayList<>();
-        subscribe(SubscribeRequest.of(payments), message -> Mono.fromRunnable(() -> replayed.add(message)));
-        eventually(() -> assertThat(replayed)
-                .extracting(BrokerMessage::key)
-                .containsExactlyInAnyOrder("payment-1", "payment-2", "payment-3"));
-        assertThat(replayed).allSatisfy(message -> {
-            assertThat(text(message)).doesNotContain("expiration");
-            assertThat(message.metadata()).doesNotContainKeys("ttlInSeconds", "deadLetterReason");
-        });
+        subscribe(
+                SubscribeRequest.of(topic + DeadLetterChecks.PAYMENTS),
+                message -> Mono.fromRunnable(() -> replayed.add(message)));
+        DeadLetterChecks.assertReplayedPayments(replayed);
     }
 
     @Test
-    void a_message_that_is_no_event_holds_up_neither_its_key_nor_another_topic() {
-        List<String> topics = List.of(topic, topic + "-other");
-        try (SubscribingApplication application = new SubscribingApplication(broker(), topics)) {
-            application.start();
-            for (String each : topics) {
-                // A broker may not keep what is published before the subscription has begun.
-                String probe = "probe of " + each + ".";
-                eventually(() -> {
-                    await(broker().publish(ofDevice(each, "{\"data\":\"" + probe + "\"}")));
-                    assertThat(application.count(probe)).isPositive();
-                });
-            }
-
-            List<String> invalid = List.of("", "21.5", "ON", "[1]", "{\"data\":");
-            for (String text : invalid) {
-                await(broker().publish(ofDevice(topic, text)));
-            }
-            for (String each : topics) {
-                await(broker().publish(ofDevice(each, "{\"data\":\"later in " + each + ".\"}")));
-            }
-
-            eventually(() -> assertThat(topics).allMatch(each -> application.count("later in " + each + ".") > 0));
-            if (OwnDeadLetters.placeOf(broker()) == OwnDeadLetters.Place.TOPIC) {
-                assertThat(await(broker().peek(OwnDeadLetters.TOPIC, Subscription.DEAD_LETTER_GROUP, 100)
-                                .map(letter -> text(letter))
-                                .collectList()))
-                        .containsAll(invalid);
-            }
-        }
-    }
-
-    private static BrokerMessage ofDevice(String to, String text) {
-        return new BrokerMessage(to, text.getBytes(StandardCharsets.UTF_8), Map.of(BrokerMessage.KEY, "device"));
+    void a_message_that_is_no_event_holds_up_neither_its_key_nor_another_topic() throws Exception {
+        new DeadLetterChecks(broker(), this::createBroker, topic).invalidMessages();
     }
 
     @Test
@@ -645,16 +581,5 @@ public abstract class MessageBrokerKit implements ComponentRules {
         await(Flux.range(0, count)
                 .flatMap(number -> broker().publish(messages.apply(number)), 64)
                 .then());
-    }
-
-    private static String text(BrokerMessage message) {
-        return new String(message.data(), StandardCharsets.UTF_8);
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await()
-                .pollInterval(Duration.ofMillis(20))
-                .atMost(Calls.TIMEOUT)
-                .untilAsserted(assertion);
     }
 }

@@ -96,6 +96,11 @@ final class SubscribingApplication implements AutoCloseable {
         }
 
         @Override
+        public Mono<Usage> deadLetterUsage(String topic) {
+            return broker instanceof OwnDeadLetters own ? own.deadLetterUsage(topic) : Mono.empty();
+        }
+
+        @Override
         public boolean redelivers() {
             return broker.redelivers();
         }

@@ -5,6 +5,7 @@ import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -61,6 +62,10 @@ final class PartitionWork {
         Fetched(ConsumerRecord<byte[], byte[]> record) {
             this.record = record;
         }
+
+        String position() {
+            return "partition " + record.topic() + "-" + record.partition() + ", offset " + record.offset();
+        }
     }
 
     /** @param position the offset of the first message */
@@ -71,7 +76,11 @@ final class PartitionWork {
         this.time = time;
         Thread fetcher = Thread.currentThread();
         this.engine = new DeliveryEngine<>(
-                rules.delivery(), new Source(), fetched -> handler.apply(fetched.record), time, work -> {
+                rules.delivery(),
+                new Source(),
+                fetched -> MessagePosition.mark(handler.apply(fetched.record), fetched::position),
+                time,
+                work -> {
                     if (Thread.currentThread().equals(fetcher)) {
                         // The threads that confirm publications, so that fewer have to be woken.
                         time.detachedScheduler().schedule(work);

@@ -12,6 +12,7 @@ package dev.inlay.component.postgres;
  * @param delete removes messages that are done
  * @param postpone sets when messages can be taken again
  * @param count counts the messages of a group
+ * @param usage counts the messages of a group and their bytes
  * @param peek reads the messages of a group after an id: at most 100, and no more after 1 MiB
  * @param expire removes messages whose time to live has passed, which matters for groups without members
  */
@@ -22,6 +23,7 @@ record MessageStatements(
         String delete,
         String postpone,
         String count,
+        String usage,
         String peek,
         String expire) {
 
@@ -119,6 +121,9 @@ record MessageStatements(
             from :messages where group_id = (select id from :groups where topic = $1 and name = $2)
             and (expires_at is null or expires_at > now())""";
 
+    private static final String USAGE =
+            "select count(*), coalesce(sum(octet_length(data) + octet_length(metadata)), 0)::bigint " + OF_GROUP;
+
     private static final String PEEK = """
             select id, metadata, data from (
               select id, metadata, data, sum(octet_length(data) + octet_length(metadata)) over (
@@ -139,6 +144,7 @@ record MessageStatements(
                 in(schema, DELETE),
                 in(schema, POSTPONE),
                 in(schema, "select count(*) " + OF_GROUP),
+                in(schema, USAGE),
                 in(schema, PEEK),
                 in(schema, EXPIRE));
     }

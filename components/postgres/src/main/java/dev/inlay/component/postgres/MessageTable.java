@@ -4,6 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.postgres.ByteArraysCodec.ByteArrays;
 import dev.inlay.component.postgres.Run.Entry;
+import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.pubsub.BrokerMessage;
 import io.r2dbc.spi.Readable;
@@ -163,6 +164,14 @@ final class MessageTable {
                         sql.count(),
                         statement -> statement.bind(0, topic).bind(1, group),
                         row -> get(row, 0, Long.class))
+                .map(rows -> rows.get(0));
+    }
+
+    Mono<Usage> usage(String topic, String group) {
+        return database.query(
+                        sql.usage(),
+                        statement -> statement.bind(0, topic).bind(1, group),
+                        row -> new Usage(get(row, 0, Long.class), get(row, 1, Long.class)))
                 .map(rows -> rows.get(0));
     }
 

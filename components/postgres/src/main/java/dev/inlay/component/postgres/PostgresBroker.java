@@ -6,6 +6,7 @@ import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.Sessions;
 import java.time.Duration;
 import java.util.List;
@@ -192,6 +193,11 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     @Override
     public Place undeliverablePlace() {
         return Place.TOPIC;
+    }
+
+    @Override
+    public Mono<Usage> deadLetterUsage(String topic) {
+        return table.usage(topic, Subscription.DEAD_LETTER_GROUP);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
@@ -65,7 +66,11 @@ final class TopicSubscription implements EventSource<StreamEvent> {
                 .overriddenBy(request.metadata());
         this.pageSize = delivery.window() / 2;
         this.hasOwnBackoff = DeliverySettings.setsBackoff(request.metadata());
-        this.engine = new DeliveryEngine<>(delivery, this, event -> handler.handle(event.message()), time);
+        this.engine = new DeliveryEngine<>(
+                delivery,
+                this,
+                event -> MessagePosition.mark(handler.handle(event.message()), () -> "stream entry " + event.id()),
+                time);
         // A command whose reply was lost is retried, which does no harm.
         Retry retry = pauses();
         this.backlogs = new KeyBacklogs(consumer, engine, delivery, format, retry, time);

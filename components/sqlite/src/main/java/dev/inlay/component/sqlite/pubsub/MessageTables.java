@@ -2,6 +2,7 @@ package dev.inlay.component.sqlite.pubsub;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.sqlite.SqliteDatabase;
+import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.pubsub.Subscription;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -162,6 +163,15 @@ final class MessageTables {
                         prepare(connection, "SELECT count(*)" + OF_GROUP, group.topic(), group.name(), now);
                 ResultSet row = statement.executeQuery()) {
             return row.getLong(1);
+        }
+    }
+
+    static Usage usage(Connection connection, Group group) throws SQLException {
+        String sql = "SELECT count(*), sum(length(m.data) + length(m.metadata))"
+                + " FROM deliveries d JOIN messages m ON m.id = d.message WHERE d.topic = ? AND d.name = ?";
+        try (PreparedStatement statement = prepare(connection, sql, group.topic(), group.name());
+                ResultSet row = statement.executeQuery()) {
+            return new Usage(row.getLong(1), row.getLong(2));
         }
     }
 

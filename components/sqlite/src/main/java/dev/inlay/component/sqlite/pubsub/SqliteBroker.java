@@ -12,6 +12,7 @@ import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
+import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -88,6 +89,12 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
     @Override
     public Place undeliverablePlace() {
         return Place.TOPIC;
+    }
+
+    @Override
+    public Mono<Usage> deadLetterUsage(String topic) {
+        return transactions.read(
+                connection -> MessageTables.usage(connection, group(topic, Subscription.DEAD_LETTER_GROUP)));
     }
 
     @Override

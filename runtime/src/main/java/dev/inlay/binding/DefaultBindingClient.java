@@ -2,6 +2,7 @@ package dev.inlay.binding;
 
 import dev.inlay.binding.internal.BindingData;
 import dev.inlay.binding.internal.DataOrigin;
+import dev.inlay.binding.internal.TextData;
 import dev.inlay.codec.JsonCodec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,8 @@ record DefaultBindingClient(RawBindingClient raw, JsonCodec json) implements Bin
             String binding, String operation, @Nullable Object data, Map<String, String> metadata) {
         return Mono.defer(() -> {
                     byte[] bytes = BindingData.encode(data, json);
-                    return DataOrigin.of(data, bytes)
-                            .mark(raw.invoke(binding, new BindingRequest(operation, bytes, metadata)));
+                    Mono<BindingResponse> call = raw.invoke(binding, new BindingRequest(operation, bytes, metadata));
+                    return DataOrigin.of(data, bytes).mark(data instanceof byte[] ? call : TextData.mark(call));
                 })
                 .map(response -> new BindingResult(response.data(), response.metadata(), json))
                 .switchIfEmpty(Mono.fromSupplier(() -> new BindingResult(new byte[0], Map.of(), json)));

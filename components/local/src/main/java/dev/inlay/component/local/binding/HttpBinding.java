@@ -7,13 +7,16 @@ import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.TextData;
+import dev.inlay.codec.CodecException;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.ComponentMetadata;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.event.ContentType;
 import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.text.BooleanText;
 import dev.inlay.invoke.internal.ClientTls;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
@@ -22,6 +25,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -86,7 +91,7 @@ final class HttpBinding implements OutputBinding {
 
     @Override
     public Mono<BindingResponse> invoke(BindingRequest request) {
-        return Mono.defer(() -> {
+        return Mono.deferContextual(view -> {
             String operation = request.operation();
             if (!operations().contains(operation)) {
                 throw invalidRequest("invalid operation: " + operation);
@@ -95,10 +100,35 @@ final class HttpBinding implements OutputBinding {
                     ? HttpMethod.POST
                     : HttpMethod.valueOf(operation.toUpperCase(Locale.ROOT));
             HttpTarget target = settings.target.below(request.metadata().getOrDefault("path", ""));
-            return client.flatMap(ready ->
-                            withTimeout(calls.run(request.data().length, follow(ready, request, method, target, 0))))
+            BindingRequest sent =
+                    TextData.isMarked(view) && WITH_BODY.contains(method) ? inItsCharset(request) : request;
+            return client.flatMap(
+                            ready -> withTimeout(calls.run(sent.data().length, follow(ready, sent, method, target, 0))))
                     .map(response -> checked(request, response));
         });
+    }
+
+    /** Encodes text as the header {@code Content-Type} says. With an unknown charset, such as {@code binary}, it stays UTF-8. */
+    private BindingRequest inItsCharset(BindingRequest request) {
+        ContentType type = ContentType.of(HttpMetadata.headers(request.metadata(), settings.credentials, true)
+                .getOrDefault("Content-Type", ""));
+        if (type.charset().isEmpty() || !isKnown(type.charset())) {
+            return request;
+        }
+        try {
+            byte[] encoded = type.encode(ContentType.TEXT.decode(request.data()));
+            return new BindingRequest(request.operation(), encoded, request.metadata());
+        } catch (CodecException e) {
+            throw invalidRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean isKnown(String charset) {
+        try {
+            return Charset.isSupported(charset);
+        } catch (IllegalCharsetNameException e) {
+            return false;
+        }
     }
 
     private Mono<BindingResponse> withTimeout(Mono<BindingResponse> call) {
@@ -171,7 +201,8 @@ final class HttpBinding implements OutputBinding {
     private BindingResponse checked(BindingRequest request, BindingResponse response) {
         String wish = request.metadata().getOrDefault("errorIfNot2XX", "");
         String status = response.metadata().getOrDefault("statusCode", "");
-        if ((wish.isEmpty() ? settings.failsIfNot2xx : ComponentMetadata.isTrue(wish)) && !status.startsWith("2")) {
+        if ((wish.isEmpty() ? settings.failsIfNot2xx : BooleanText.ofMetadata("errorIfNot2XX", wish))
+                && !status.startsWith("2")) {
             String hint = REDIRECTS.contains(status) ? " (a redirect to another server is not followed)" : "";
             throw BindingException.failed("received status code " + status + hint, response.metadata());
         }

@@ -72,12 +72,12 @@ final class HttpTarget {
         return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(ISO_8859_1));
     }
 
-    /** Appends the path of a request, which may have a query. */
+    /** Appends the path of a request, which may have a query. A server gets no fragment, so a {@code #} is meant as text. */
     HttpTarget below(String requestPath) {
         if (requestPath.isEmpty()) {
             return this;
         }
-        HttpTarget added = new HttpTarget(origin, escape(requestPath.replaceFirst("(?s)#.*", "")), user);
+        HttpTarget added = new HttpTarget(origin, escape(requestPath), user);
         if (CONTROL.matcher(requestPath).find() || leavesItsBase(added.path)) {
             throw invalidRequest("the metadata path is not valid (expected: a path below the URL of the binding,"
                     + " without .. and control characters)");
@@ -122,7 +122,7 @@ final class HttpTarget {
             int next = bytes[i] & 0xff;
             boolean isAllowed = next == '%'
                     ? i + 2 < bytes.length && isHex(bytes[i + 1]) && isHex(bytes[i + 2])
-                    : next > ' ' && next < 0x7f && "\"<>[\\]^`{|}".indexOf(next) < 0;
+                    : next > ' ' && next < 0x7f && "\"#<>[\\]^`{|}".indexOf(next) < 0;
             if (isAllowed) {
                 escaped.append((char) next);
             } else {

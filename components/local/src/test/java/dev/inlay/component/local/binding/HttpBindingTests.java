@@ -12,6 +12,7 @@ import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.TextData;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.identity.Pem;
 import dev.inlay.testkit.binding.OutputBindingKit;
@@ -197,9 +198,14 @@ class HttpBindingTests extends OutputBindingKit {
     @Test
     void a_path_stays_below_the_url() {
         Map.of(
-                        "//localhost/a", "/base/localhost/a",
-                        "@localhost", "/base/@localhost",
-                        "a b/ü/100%/a%2Fb..c?q=../{x}#f", "/base/a%20b/%C3%BC/100%25/a%2Fb..c?q=../%7Bx%7D")
+                        "//localhost/a",
+                        "/base/localhost/a",
+                        "@localhost",
+                        "/base/@localhost",
+                        "a b/ü/100%/a%2Fb..c?q=../{x}#f",
+                        "/base/a%20b/%C3%BC/100%25/a%2Fb..c?q=../%7Bx%7D%23f",
+                        "tags/c#/new",
+                        "/base/tags/c%23/new")
                 .forEach((path, target) -> {
                     call("get", Map.of("path", path));
                     assertThat(last().line()).isEqualTo("GET " + target);
@@ -209,6 +215,30 @@ class HttpBindingTests extends OutputBindingKit {
         result(withLogin.invoke(request("get", Map.of("path", "a?b=2"))));
         assertThat(last().line()).isEqualTo("GET /a?key=1&b=2");
         assertThat(last().headers().get("Authorization")).isEqualTo("Basic bWU6cEBzcw==");
+    }
+
+    @Test
+    void text_is_sent_in_the_charset_of_the_content_type_and_bytes_as_they_are() {
+        OutputBinding binding = open(manifest());
+
+        result(TextData.mark(binding.invoke(text("Größe", "ISO-8859-1"))));
+        assertThat(last().body()).isEqualTo("Größe".getBytes(ISO_8859_1));
+
+        result(binding.invoke(text("Größe", "ISO-8859-1")));
+        assertThat(last().body()).isEqualTo("Größe".getBytes(UTF_8));
+
+        result(TextData.mark(binding.invoke(text("Größe", "binary"))));
+        assertThat(last().body()).isEqualTo("Größe".getBytes(UTF_8));
+
+        assertThat(failureOf(TextData.mark(binding.invoke(text("東京", "ISO-8859-1")))))
+                .isInstanceOf(BindingException.class)
+                .hasMessageContaining("cannot be written in ISO-8859-1");
+        assertThat(received).hasSize(3);
+    }
+
+    private static BindingRequest text(String text, String charset) {
+        return new BindingRequest(
+                "post", text.getBytes(UTF_8), Map.of("Content-Type", "text/plain; charset=" + charset));
     }
 
     @Test

@@ -31,7 +31,12 @@ public final class BindingBlock implements BuildingBlock<NoSettings> {
 
     @Override
     public Map<String, List<MetadataField>> componentFields() {
-        return Map.of("bindings", List.of(MetadataField.string(Directions.FIELD), MetadataField.string(ROUTE)));
+        return Map.of(
+                "bindings",
+                List.of(
+                        MetadataField.string(Directions.FIELD),
+                        MetadataField.string(ROUTE),
+                        MetadataField.string(DeadLetterBinding.FIELD)));
     }
 
     @Override

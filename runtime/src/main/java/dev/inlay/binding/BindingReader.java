@@ -1,6 +1,7 @@
 package dev.inlay.binding;
 
 import dev.inlay.binding.internal.Directions;
+import dev.inlay.binding.internal.SequentialEvents;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.internal.ComponentSubscription;
 import dev.inlay.block.internal.DeliveryOutcomes;
@@ -10,6 +11,8 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -35,30 +38,54 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
         if (!Directions.isInput(component, binding)) {
             return stop;
         }
-        return delivery(component)
+        AtomicBoolean isStopping = new AtomicBoolean();
+        return delivery(component, binding instanceof SequentialEvents, isStopping::get)
                 .switchIfEmpty(Mono.fromRunnable(() -> LOG.info("app has not subscribed to binding {}.", name)))
                 .takeUntilOther(stop)
                 .map(delivery -> {
                     LOG.info("The application gets the events of binding {}", name);
-                    return ((InputBinding) binding).read(stop, delivery);
+                    return ((InputBinding) binding).read(stop.doOnTerminate(() -> isStopping.set(true)), delivery);
                 })
                 .defaultIfEmpty(stop)
                 .flatMap(reading -> reading);
     }
 
-    /** Empty if the application does not want the events. */
-    Mono<InputBinding.Handler> delivery(ComponentContext component) {
-        return receivers.find(component).map(receiver -> event -> deliver(receiver, event));
+    /**
+     * Empty if the application does not want the events.
+     *
+     * @param isSequential whether an event that fails holds up the later ones
+     * @param isStopping whether the reading is ending, possibly together with the application
+     */
+    Mono<InputBinding.Handler> delivery(ComponentContext component, boolean isSequential, BooleanSupplier isStopping) {
+        DeadLetterBinding deadLetters = DeadLetterBinding.of(component, receivers.outputs());
+        if (deadLetters == null) {
+            // Where other events can pass it, only a controller's response is known well enough to give an event up.
+            boolean dropsUnreadable = isSequential || receivers.routes() != null;
+            String cure = isSequential
+                    ? "; later events wait for it (cure: the field " + DeadLetterBinding.FIELD + " in the manifest)"
+                    : "";
+            return receivers.find(component, dropsUnreadable).map(receiver -> event -> deliver(receiver, event, cure));
+        }
+        // An application that is ending has not rejected the event.
+        return receivers
+                .find(component, false)
+                .map(receiver -> event -> deliver(receiver, event, "")
+                        .onErrorResume(
+                                error -> !isStopping.getAsBoolean(),
+                                error -> deadLetters.add(event, error).then(Mono.<byte[]>empty())));
     }
 
-    private Mono<byte[]> deliver(BindingReceivers.Receiver receiver, BindingEvent event) {
+    private Mono<byte[]> deliver(BindingReceivers.Receiver receiver, BindingEvent event, String cure) {
         return Mono.defer(() -> context.telemetry()
                         .observeInbound(BindingBlock.INPUT, name, name, headers(event), headers -> context.policies()
                                 .forComponentInbound(name, ComponentKind.BINDING)
                                 .run(() -> attempt(receiver, event, headers), new DeliveryOutcomes<>(true))))
                 .filter(response -> response.length > 0)
                 .doOnError(error -> LOG.warn(
-                        "The application did not accept an event of binding {}: {}", name, ErrorMessages.of(error)));
+                        "The application did not accept an event of binding {}: {}{}",
+                        name,
+                        ErrorMessages.of(error),
+                        cure));
     }
 
     private Mono<byte[]> attempt(BindingReceivers.Receiver receiver, BindingEvent event, MessageHeaders headers) {

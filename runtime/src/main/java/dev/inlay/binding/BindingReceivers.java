@@ -10,6 +10,7 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonText;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
@@ -51,8 +52,12 @@ record BindingReceivers(
         Mono<byte[]> receive(BindingEvent event, MessageHeaders headers);
     }
 
-    /** Empty if the application does not want the events. Fails if it does not say. */
-    Mono<Receiver> find(ComponentContext binding) {
+    /**
+     * Empty if the application does not want the events. Fails if it does not say.
+     *
+     * @param dropsUnreadable whether an event counts as handled if an HTTP application cannot read its data
+     */
+    Mono<Receiver> find(ComponentContext binding, boolean dropsUnreadable) {
         String name = binding.name();
         BindingRegistry.Handler handler = handlers.get(name);
         if (handler != null) {
@@ -65,10 +70,10 @@ record BindingReceivers(
         }
         String route = route(binding);
         if (routes != null) {
-            return Mono.justOrEmpty(routes.path(route)).map(path -> byHttp(application, path));
+            return Mono.justOrEmpty(routes.path(route)).map(path -> byHttp(application, path, dropsUnreadable));
         }
         BindingCallbacks callbacks = BindingCallbacks.of(application);
-        Receiver receiver = callbacks == null ? byHttp(application, route) : byGrpc(callbacks, name);
+        Receiver receiver = callbacks == null ? byHttp(application, route, dropsUnreadable) : byGrpc(callbacks, name);
         if (Directions.isNamed(binding, Directions.INPUT)) {
             return Mono.just(receiver);
         }
@@ -102,7 +107,7 @@ record BindingReceivers(
         return new InvokeRequest(context.app().appId(), verb, MethodPath.inRequestLine(route));
     }
 
-    private Receiver byHttp(AppChannel application, String route) {
+    private Receiver byHttp(AppChannel application, String route, boolean dropsUnreadable) {
         return (event, headers) -> application
                 .invoke(request("POST", route)
                         .withHeaders(application.encode(forHttp(headers)))
@@ -113,23 +118,32 @@ record BindingReceivers(
                         return response.body().toBytes(context.maxBodySize()).onErrorReturn(NO_DATA);
                     }
                     response.body().release();
-                    if (isUnreadable(event, response.status())) {
-                        LOG.warn(
-                                "An event of a binding is not delivered again: it is no JSON object or array, and {} responded with status {}",
-                                route,
-                                response.status());
-                        return Mono.just(NO_DATA);
+                    if (dropsUnreadable && isUnreadable(event, response.status())) {
+                        return drop(route, response.status());
                     }
                     return Mono.error(rejection(route, response.status()));
                 });
     }
 
+    private static Mono<byte[]> drop(String route, int status) {
+        return Mono.deferContextual(view -> {
+            LOG.warn(
+                    "An event of a binding{} is not delivered again: it is no JSON object or array, and {} responded with status {}"
+                            + " (to keep such events, set {} in the manifest)",
+                    MessagePosition.forLog(view),
+                    route,
+                    status,
+                    DeadLetterBinding.FIELD);
+            return Mono.just(NO_DATA);
+        });
+    }
+
     /**
-     * Whether Spring could not convert the data for a controller. A 400 for an object or array may be the controller's own
+     * Whether the application's framework could not convert the data. A 400 for an object or array may be the application's own
      * response, by which it asks for the event again.
      */
-    private boolean isUnreadable(BindingEvent event, int status) {
-        if (routes == null || (status != 400 && status != 415)) {
+    private static boolean isUnreadable(BindingEvent event, int status) {
+        if (status != 400 && status != 415) {
             return false;
         }
         try {

@@ -90,7 +90,7 @@ final class InputBindings implements BindingRegistry {
                         new IllegalArgumentException("the binding '" + binding + "' has no events: " + problem));
             }
             BindingReader reader = reader(binding);
-            return reader.delivery(reader.find().context())
+            return reader.delivery(reader.find().context(), false, () -> false)
                     .switchIfEmpty(Mono.error(
                             () -> new IllegalArgumentException("the application is not subscribed to the binding '"
                                     + binding + "' (cure: a method with @Binding)")))

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
+import dev.inlay.binding.internal.SequentialEvents;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -135,7 +136,9 @@ abstract class BindingFixture implements ComponentFactory, ReloadListener {
 
     @Override
     public Component create(ComponentContext context) {
-        return new TestBinding(context.name());
+        return context.name().equals("sequential")
+                ? new SequentialBinding(context.name())
+                : new TestBinding(context.name());
     }
 
     @Override
@@ -144,7 +147,14 @@ abstract class BindingFixture implements ComponentFactory, ReloadListener {
     @Override
     public void componentFailed(Throwable failure) {}
 
-    private final class TestBinding implements InputBinding, OutputBinding {
+    private final class SequentialBinding extends TestBinding implements SequentialEvents {
+
+        SequentialBinding(String name) {
+            super(name);
+        }
+    }
+
+    private class TestBinding implements InputBinding, OutputBinding {
 
         private final String name;
 

@@ -174,6 +174,52 @@ class InputBindingTests extends BindingFixture {
     }
 
     @Test
+    void anEventThatIsNotAcceptedIsAcknowledgedOnlyWhenTheDeadLetterBindingHasIt() throws Exception {
+        statuses = call -> Mono.just(400);
+        serveHttp(start(binding("queue", INPUT + ", {name: deadLetterBinding, value: out}")
+                + binding("out", "{name: direction, value: output}")
+                + retries("inbound")));
+        Reading reading = nextReading();
+
+        assertThat(reading.deliver("21.5", Map.of("topic", "rooms/1"))).isEmpty();
+
+        assertThat(calls).hasSize(3);
+        assertThat(requests).singleElement().satisfies(request -> {
+            assertThat(request.data()).asString(UTF_8).isEqualTo("21.5");
+            assertThat(request.metadata())
+                    .containsEntry("deadLetter.topic", "rooms/1")
+                    .containsEntry("deadLetterSourceBinding", "queue")
+                    .containsEntry("deadLetterReason", "queue responded with status 400")
+                    .doesNotContainKey("topic");
+        });
+
+        responder = request -> Mono.error(BindingException.failed("the disk is full", Map.of()));
+        assertThatThrownBy(() -> reading.deliver("a", Map.of())).hasMessageContaining("the disk is full");
+
+        health.tryEmitNext(false);
+        reading.awaitStop();
+        assertThatThrownBy(() -> reading.deliver("a", Map.of())).hasMessageContaining("status 400");
+        assertThat(requests).hasSize(2);
+    }
+
+    @Test
+    void anEventThatTheApplicationCannotReadIsGivenUpOnlyIfItWouldHoldUpTheOthers() throws Exception {
+        statuses = call -> Mono.just(call.endsWith("ON") ? 500 : 400);
+        serveHttp(start(binding("queue", INPUT) + binding("sequential", INPUT)));
+        Reading first = nextReading();
+        Reading second = nextReading();
+        Reading queue = first.name().equals("queue") ? first : second;
+        Reading sequential = first.name().equals("queue") ? second : first;
+
+        assertThat(sequential.deliver("", Map.of())).isEmpty();
+        assertThat(sequential.deliver("21.5", Map.of())).isEmpty();
+
+        assertThatThrownBy(() -> sequential.deliver("{}", Map.of())).hasMessageContaining("status 400");
+        assertThatThrownBy(() -> sequential.deliver("ON", Map.of())).hasMessageContaining("status 500");
+        assertThatThrownBy(() -> queue.deliver("21.5", Map.of())).hasMessageContaining("status 400");
+    }
+
+    @Test
     void readingFollowsTheHealthOfTheApplicationAndTheConnection() throws Exception {
         serveHttp(start(binding("queue", INPUT)));
 

@@ -176,6 +176,28 @@ public abstract class InputBindingKit implements ComponentRules {
         eventually(() -> assertThat(next.texts()).containsExactly("the next"));
     }
 
+    /** More events follow than an MQTT server sends ahead of one that is not acknowledged. */
+    @Test
+    final void an_event_that_is_always_rejected_goes_to_the_dead_letter_binding_and_holds_up_no_other()
+            throws Exception {
+        List<String> later = IntStream.range(0, 24).mapToObj(i -> "event " + i).toList();
+        try (ReceivingApplication application = new ReceivingApplication(binding())) {
+            application.start();
+            eventually(Duration.ofMillis(100), () -> {
+                send(PROBE);
+                assertThat(application.accepted).isNotEmpty();
+            });
+
+            send(bytes(ReceivingApplication.REJECTED));
+            for (String text : later) {
+                send(bytes(text));
+            }
+
+            eventually(() -> assertThat(application.accepted).containsAll(later));
+            eventually(() -> assertThat(application.deadLetters).contains(ReceivingApplication.REJECTED));
+        }
+    }
+
     @Test
     final void a_stop_waits_for_the_handler_and_acknowledges_its_event() throws Exception {
         Sinks.Empty<byte[]> response = Sinks.empty();

@@ -6,13 +6,15 @@ import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.SequentialEvents;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.delivery.MessagePosition;
 import java.util.List;
 import java.util.Map;
 import reactor.core.publisher.Mono;
 
 /** Publishes to a topic, and reads it. Thread-safe. */
-final class MqttBinding implements InputBinding, OutputBinding {
+final class MqttBinding implements InputBinding, OutputBinding, SequentialEvents {
 
     private static final String TOPIC = "topic";
 
@@ -64,9 +66,10 @@ final class MqttBinding implements InputBinding, OutputBinding {
 
     @Override
     public Mono<Void> read(Mono<Void> stop, Handler handler) {
-        return client.subscribe(client.settings().sessionId(), terms, stop, received -> handler.handle(
-                        new BindingEvent(received.payload(), Map.of(TOPIC, received.topic())))
-                .then());
+        return client.subscribe(client.settings().sessionId(), terms, stop, received -> {
+            BindingEvent event = new BindingEvent(received.payload(), Map.of(TOPIC, received.topic()));
+            return MessagePosition.mark(handler.handle(event).then(), () -> "topic " + received.topic());
+        });
     }
 
     @Override

@@ -17,7 +17,7 @@ final class ApplicationSession implements SqlSession {
     private final String expectedTable;
     private volatile @Nullable Throwable lastFailure;
 
-    /** @param expectedTable the table that normally exists */
+    /** @param expectedTable the table that normally exists; empty for none */
     ApplicationSession(SqlDatabase database, String expectedTable) {
         this.database = database;
         this.expectedTable = expectedTable;

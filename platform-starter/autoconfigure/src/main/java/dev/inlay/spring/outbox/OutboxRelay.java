@@ -87,13 +87,17 @@ final class OutboxRelay {
             String ofCount = countProblem;
             return ofCount != null ? ofCount : leaseProblem;
         }
-        if (!database.isPrimary() || database.isOutboxOptional()) {
+        if (!needsTable()) {
             return null;
         }
         return now == TableState.MISSING
                 ? "the table " + table.name()
                         + " was missing at the start, so events cannot be published in transactions" + CURE
                 : "the database has not responded yet";
+    }
+
+    private boolean needsTable() {
+        return database.isPrimary() && !database.isOutboxOptional();
     }
 
     /** Stores a prepared event in the caller's transaction, and publishes it after the commit. */
@@ -124,7 +128,7 @@ final class OutboxRelay {
     Mono<Void> start() {
         return keepLease().then(Mono.fromRunnable(() -> {
             timers.add(each(LEASE_INTERVAL, keepLease()));
-            timers.add(each(COUNT_INTERVAL, count()));
+            timers.add(each(COUNT_INTERVAL, findTable().then(count())));
             timers.add(each(RETRY_INTERVAL, retryRejected()));
             timers.add(each(
                     pollInterval, Mono.fromRunnable(() -> components.values().forEach(ComponentRelay::wake))));
@@ -157,6 +161,14 @@ final class OutboxRelay {
                     isChecked = true;
                     state = TableState.READY;
                 });
+    }
+
+    /** A migration or an administrator may create the table after the start. */
+    private Mono<Void> findTable() {
+        return Mono.defer(() -> state == TableState.MISSING && needsTable() ? table.exists() : Mono.just(false))
+                .flatMap(exists -> exists ? checkTable() : Mono.<Void>empty())
+                .doOnError(error -> LOG.debug("The table {} cannot be used yet", table.name(), error))
+                .onErrorComplete();
     }
 
     private Mono<Void> report(Throwable error) {

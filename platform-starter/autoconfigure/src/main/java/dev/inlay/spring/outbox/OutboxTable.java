@@ -99,6 +99,10 @@ final class OutboxTable {
         return schema.initialize();
     }
 
+    Mono<Boolean> exists() {
+        return schema.exists();
+    }
+
     /** Adds an event in the caller's transaction. */
     Mono<Void> add(PublishRequest event, Instant now) {
         String key = new BrokerMessage(event.topic(), event.data(), event.metadata()).key();

@@ -89,6 +89,11 @@ final class Schema {
                         : Mono.empty());
     }
 
+    /** Asks the catalog first, so that looking for a missing table again and again fills no log of the server. */
+    Mono<Boolean> exists() {
+        return new ApplicationSession(database, "").hasTable(table);
+    }
+
     /** Another instance may do the same, so errors only count if the version is not current afterwards. */
     private Mono<Integer> migrate(Migrator migrator, int found) {
         return migrator.migrate()

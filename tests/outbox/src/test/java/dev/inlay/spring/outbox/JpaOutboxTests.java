@@ -219,9 +219,9 @@ class JpaOutboxTests {
         Throwable error = catchThrowable(() -> orders.place("1"));
         administrator.execute(statements(String.valueOf(error.getMessage()), "inlay_outbox"));
 
-        orders.place("2");
         await().atMost(LIMIT).until(() -> log.getAll().contains("CREATE TABLE inlay_outbox_lease"));
         awaitProblem(shop, "inlay_outbox_lease is missing");
+        orders.place("2");
         administrator.execute(statements(log.getAll(), "inlay_outbox_lease"));
 
         awaitEvents("2");

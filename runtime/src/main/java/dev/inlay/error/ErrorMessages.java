@@ -5,6 +5,9 @@ import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Describes exceptions in messages for people, without Java terms. */
 @InternalApi
@@ -12,6 +15,10 @@ public final class ErrorMessages {
 
     /** Limits the search, because a chain of causes can be circular. */
     private static final int MAX_CAUSES = 8;
+
+    /** Reactor's {@code timeout} describes its own operators, which tell a user nothing. */
+    private static final Pattern REACTOR_TIMEOUT =
+            Pattern.compile("Did not observe any item or terminal signal within (\\d{1,18})ms");
 
     private ErrorMessages() {}
 
@@ -22,8 +29,19 @@ public final class ErrorMessages {
             return cause.getClass().getSimpleName();
         } else if (cause instanceof UnknownHostException) {
             return message.contains(" ") ? message : "unknown host " + message;
+        } else if (cause instanceof TimeoutException) {
+            return ofTimeout(message);
         }
         return cause instanceof FileSystemException file ? file.getFile() + ": " + ofFile(file) : message;
+    }
+
+    private static String ofTimeout(String message) {
+        Matcher timeout = REACTOR_TIMEOUT.matcher(message);
+        if (!timeout.lookingAt()) {
+            return message;
+        }
+        long millis = Long.parseLong(timeout.group(1));
+        return "no answer within " + (millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms");
     }
 
     private static String ofFile(FileSystemException file) {

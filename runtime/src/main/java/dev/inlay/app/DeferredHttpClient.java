@@ -51,8 +51,9 @@ public final class DeferredHttpClient {
                     .maxIdleTime(PoolLimits.MAX_IDLE_COSTLY)
                     .lifo()
                     .build();
-            HttpClient client =
-                    InterimResponseFilter.addTo(HttpClient.create(connections)).followRedirect(false);
+            HttpClient client = InterimResponseFilter.addTo(HttpClient.create(connections))
+                    .followRedirect(false)
+                    .httpResponseDecoder(decoder -> decoder.maxHeaderSize(PoolLimits.MAX_HEADER_BYTES));
             created = new Pool(connections, settings.apply(client));
             pool = created;
         }

@@ -42,7 +42,7 @@ import reactor.netty.NettyPipeline;
 final class Http1Client extends ChannelInboundHandlerAdapter implements InboundBody.Source {
 
     private static final int MAX_STATUS_LINE = 4 << 10;
-    private static final int MAX_HEADERS = 64 << 10;
+    private static final int MAX_HEADERS = PoolLimits.MAX_HEADER_BYTES;
 
     private final Channel channel;
     private final Http1Pool pool;

@@ -16,7 +16,8 @@ final class Http2Connections implements AppConnections {
 
     Http2Connections(String name, int maxConnections, Supplier<URI> application) {
         this.client = new DeferredHttpClient(name, maxConnections, plain -> {
-            HttpClient http2 = plain.protocol(HttpProtocol.H2C);
+            HttpClient http2 = plain.protocol(HttpProtocol.H2C)
+                    .http2Settings(settings -> settings.maxHeaderListSize(PoolLimits.MAX_HEADER_BYTES));
             return AppConnections.needsDns(application.get())
                     ? http2
                     : http2.resolver(DefaultAddressResolverGroup.INSTANCE);

@@ -16,5 +16,8 @@ final class PoolLimits {
     /** For HTTP/2 and for other hosts, where a new connection costs more. Still shorter than the timeout of Node and uvicorn. */
     static final Duration MAX_IDLE_COSTLY = Duration.ofSeconds(4);
 
+    /** For the headers of a response. Netty's default of 8 KiB is too little for cookies and security policies. */
+    static final int MAX_HEADER_BYTES = 64 << 10;
+
     private PoolLimits() {}
 }

@@ -36,12 +36,10 @@ public final class HttpEndpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
 
-    /** As for an application. Reactor Netty's default of 8 KiB is too little for cookies and security policies. */
-    private static final int MAX_HEADER_BYTES = 64 << 10;
-
-    private final DeferredHttpClient client = new DeferredHttpClient("inlay-endpoints", created -> created.option(
-                    ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ClientTls.CONNECT_TIMEOUT.toMillis())
-            .httpResponseDecoder(decoder -> decoder.maxHeaderSize(MAX_HEADER_BYTES)));
+    private final DeferredHttpClient client = new DeferredHttpClient(
+            "inlay-endpoints",
+            created ->
+                    created.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ClientTls.CONNECT_TIMEOUT.toMillis()));
     private final Mono<HttpClient> urlClient = Mono.fromSupplier(() -> ClientTls.DEFAULT.apply(client.get()))
             .subscribeOn(Schedulers.boundedElastic())
             .cache();

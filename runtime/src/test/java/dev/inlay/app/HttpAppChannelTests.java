@@ -174,6 +174,22 @@ class HttpAppChannelTests {
         assertThat(requests.poll()).doesNotContain("x-hop", "te,", "upgrade");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP", "H2C"})
+    void aResponseCanHaveLongHeaders(AppOptions.Protocol protocol) {
+        HttpProtocol serverProtocol = protocol == AppOptions.Protocol.H2C ? HttpProtocol.H2C : HttpProtocol.HTTP11;
+        String policy = "x".repeat(60 << 10);
+        int port = serve(server -> server.protocol(serverProtocol), (request, response) -> response.header(
+                        "content-security-policy", policy)
+                .send());
+
+        InvokeResponse response =
+                response(connect(port, protocol, null, null).channel(), new InvokeRequest("orders", "GET", "a"));
+
+        response.body().release();
+        assertThat(response.headers().first("content-security-policy")).isEqualTo(policy);
+    }
+
     @Test
     void theApplicationReceivesOnlyTheRuntimesToken() {
         int port = serve(server -> server, (request, response) -> {

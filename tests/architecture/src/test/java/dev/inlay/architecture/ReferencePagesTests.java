@@ -48,7 +48,7 @@ class ReferencePagesTests {
 
                         All state stores also know `keyPrefix`, `actorStateStore` and the keys for [encryption](../state.md#encryption), and
                         all message brokers the fields that [limit topics](../publish-subscribe.md#limit-topics). All lock stores know [`keyPrefix`](../locks.md#stores).
-                        All bindings know [`direction` and `route`](../bindings.md#types).
+                        All bindings know [`direction`, `route` and `deadLetterBinding`](../bindings.md#types).
                         """
                         + factories.stream()
                                 .map(factory -> section(factory, meanings))

@@ -43,7 +43,6 @@ import reactor.netty.http.client.HttpClient;
 final class HttpBinding implements OutputBinding {
 
     private static final int MAX_REDIRECTS = 10;
-    private static final int MAX_HEADER_BYTES = 64 << 10;
     private static final int CONCURRENCY = 256;
     private static final Set<String> REDIRECTS = Set.of("301", "302", "303", "307", "308");
     private static final Set<HttpMethod> WITH_BODY = Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH);
@@ -59,9 +58,10 @@ final class HttpBinding implements OutputBinding {
         this.settings = new HttpBindingSettings(context);
         this.time = context.time().uncontrolled();
         this.calls = new Limiter("the calls of binding " + context.name(), CONCURRENCY, QueueLimit.STANDARD);
-        this.pool = new DeferredHttpClient("inlay-binding-" + context.name(), created -> created.option(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ClientTls.CONNECT_TIMEOUT.toMillis())
-                .httpResponseDecoder(decoder -> decoder.maxHeaderSize(MAX_HEADER_BYTES)));
+        this.pool = new DeferredHttpClient(
+                "inlay-binding-" + context.name(),
+                created -> created.option(
+                        ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ClientTls.CONNECT_TIMEOUT.toMillis()));
     }
 
     static Component of(ComponentContext context) {

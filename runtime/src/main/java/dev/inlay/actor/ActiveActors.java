@@ -50,10 +50,10 @@ final class ActiveActors {
     private static final int MAX_DEACTIVATIONS = 128;
 
     /**
-     * How long placement waits for the application's own work, unless calls take longer. Less than {@link
-     * HostedTypes#PLACEMENT_TIMEOUT}, after which the connection would be closed and all actors would move.
+     * How long placement waits for the application's own work, unless calls take longer. Half of the time after which the
+     * connection would be closed and all actors would move.
      */
-    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(4);
+    private final Duration moveTimeout;
 
     private final Function<String, @Nullable HostedType> types;
     private final ActorListener listener;
@@ -108,6 +108,15 @@ final class ActiveActors {
 
     /** @param types returns the type with this name; null if this instance does not host it */
     ActiveActors(Function<String, @Nullable HostedType> types, ActorListener listener, TimeSource time) {
+        this(types, listener, HostedTypes.PLACEMENT_TIMEOUT, time);
+    }
+
+    ActiveActors(
+            Function<String, @Nullable HostedType> types,
+            ActorListener listener,
+            Duration placementTimeout,
+            TimeSource time) {
+        this.moveTimeout = placementTimeout.dividedBy(2);
         this.types = types;
         this.listener = listener;
         this.time = time;
@@ -321,7 +330,7 @@ final class ActiveActors {
 
     /**
      * Deactivates the actors that belong to other instances. Completes when their calls have ended and they are deactivated, or
-     * {@link #MOVE_TIMEOUT} is over. Never fails.
+     * {@link #moveTimeout} is over. Never fails.
      */
     Mono<Void> deactivateMoved(Predicate<ActorKey> hasMoved) {
         return Mono.defer(() -> deactivateMoved(actors.values().stream()
@@ -344,7 +353,7 @@ final class ActiveActors {
         Mono<Void> end =
                 deactivate(moved, actor -> listener.actorMoved(actor.key().type()));
         Mono<Void> callsEnd = forAll(moved, actor -> actor.calls().close());
-        Mono<Void> timeout = Mono.when(callsEnd, Mono.delay(MOVE_TIMEOUT, time.scheduler()))
+        Mono<Void> timeout = Mono.when(callsEnd, Mono.delay(moveTimeout, time.scheduler()))
                 .doOnSuccess(
                         late -> LOG.warn(
                                 "The application is still deactivating actors that have moved. Other instances may start them now"));

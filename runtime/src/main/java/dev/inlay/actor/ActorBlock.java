@@ -29,6 +29,9 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
     /** How long calls may continue while placement restarts. One that calls another actor waits until placement is back. */
     private static final Duration RESTART_DRAIN_TIMEOUT = Duration.ofMinutes(2);
 
+    /** How long the last host of its types waits for placement when it stops. Well below the default grace period. */
+    private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofSeconds(2);
+
     @Override
     public List<Class<?>> applicationClients() {
         return List.of(ActorClient.class);
@@ -72,7 +75,8 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                             context.telemetry()),
                     placement.isShared());
             this.hosting = new ActorHosting(context, placement, states::isConfigured, this::remind);
-            this.active = new ActiveActors(hosting::find, context.telemetry().actorListener(), context.time());
+            this.active = new ActiveActors(
+                    hosting::find, context.telemetry().actorListener(), hosting.placementTimeout(), context.time());
             this.fences = new FenceUpkeep(active, states, context.time());
             this.router = new ActorRouter(
                     placement,
@@ -174,7 +178,17 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
         @Override
         public Mono<Void> endInbound() {
             handOver.dispose();
-            return isHandedOver ? Mono.empty() : active.callsEnded().then(Mono.defer(this::stopInbound));
+            return isHandedOver ? Mono.empty() : active.callsEnded().then(Mono.defer(this::withdraw));
+        }
+
+        /** Placement may be waiting for a slow instance. That must not use up the time for deactivations and components. */
+        private Mono<Void> withdraw() {
+            return hosting.stop()
+                    .timeout(
+                            WITHDRAWAL_TIMEOUT,
+                            active.deactivateAll(),
+                            context.time().scheduler())
+                    .then(active.ended());
         }
 
         @Override

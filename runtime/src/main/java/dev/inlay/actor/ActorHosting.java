@@ -82,7 +82,8 @@ final class ActorHosting implements ActorRegistry {
         };
     }
 
-    private Duration placementTimeout() {
+    /** After how long placement, or this instance, closes the connection if a change has not been followed. */
+    Duration placementTimeout() {
         Duration configured = context.actors().placementTimeout();
         return configured.compareTo(HostedTypes.PLACEMENT_TIMEOUT) < 0 ? configured : HostedTypes.PLACEMENT_TIMEOUT;
     }

@@ -4,6 +4,7 @@ import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.HostOperation;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
 import dev.inlay.protocol.placement.v1.PlacementTables;
+import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
@@ -60,7 +62,15 @@ final class RoundSession implements PlacementSession {
 
     /** A round that has begun must go on. */
     private Mono<Long> deadline(PlacementOrder order) {
-        return order.getOperation().equals("unlock") ? Mono.never() : Mono.delay(roundTimeout, time.scheduler());
+        if (order.getOperation().equals("unlock")) {
+            return Mono.never();
+        }
+        return Mono.delay(roundTimeout, time.scheduler())
+                .then(Mono.error(
+                        () -> new TimeoutException("dissemination timeout after " + Durations.format(roundTimeout)
+                                + ": no order has followed '" + order.getOperation() + "' of version "
+                                + OrderSequence.version(order)
+                                + ", so this instance or another one is slow to give up its actors")));
     }
 
     /** Reads the types and sends them in one step, so that the last report has the newest ones. */

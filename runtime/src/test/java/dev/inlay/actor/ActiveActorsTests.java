@@ -292,4 +292,17 @@ class ActiveActorsTests {
         clock.advanceTimeBy(Duration.ofSeconds(9));
         assertThat(events).endsWith("deactivated");
     }
+
+    @Test
+    void aSlowDeactivationIsNotAwaitedUntilAShortPlacementTimeoutClosesTheConnection() {
+        ActorType type = new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(1), 0);
+        HostedType hosted = new HostedType(type, new WorkingHost(Duration.ofSeconds(9)));
+        ActiveActors actors = new ActiveActors(name -> hosted, ActorListener.NONE, Duration.ofSeconds(4), time);
+        call(actors, "call", Mono.never());
+
+        actors.deactivateMoved(key -> true).subscribe(null, null, () -> events.add("moved"));
+        clock.advanceTimeBy(Duration.ofSeconds(3));
+
+        assertThat(events).containsExactly("call started", "call CancelledException", "moved");
+    }
 }

@@ -245,6 +245,18 @@ class PlacementRestartTests {
     }
 
     @Test
+    void theOnlyHostDeactivatesItsActorsAndStopsAlthoughPlacementSendsNoNewTable() {
+        assign(2, SELF);
+        assertThat(call(cart(true), "add")).isCompletedWithValue(OK);
+
+        CompletableFuture<Void> stopped = instance.shutDown().toFuture();
+        clock.advanceTimeBy(Duration.ofSeconds(2));
+
+        assertThat(stopped).isCompleted();
+        assertThat(events).containsExactly("local add", "deactivated");
+    }
+
+    @Test
     void aReentrantChainContinuesAfterTheRestart() {
         instance.client(ActorRegistry.class)
                 .register(List.of(new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(2), 32)), new Carts());

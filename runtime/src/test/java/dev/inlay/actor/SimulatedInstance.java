@@ -81,6 +81,11 @@ final class SimulatedInstance implements ActorHost {
         return readiness;
     }
 
+    /** The steps of a shutdown that come before the components are closed. */
+    Mono<Void> shutDown() {
+        return block.drainInbound().then(Mono.defer(block::endInbound));
+    }
+
     <T> T client(Class<T> type) {
         return block.clients().stream()
                 .filter(type::isInstance)

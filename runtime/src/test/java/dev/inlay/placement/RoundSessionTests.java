@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 class RoundSessionTests {
 
@@ -57,12 +59,39 @@ class RoundSessionTests {
         assertThat(sent.get(1).getEntitiesList()).containsExactly("Cart");
     }
 
+    @Test
+    void aRoundThatDoesNotGoOnEndsTheSessionWithTheReason() {
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        PlacementMember member = new PlacementMember(
+                new AppIdentity("app", "shop"),
+                PeerAddress.parse("127.0.0.1:50002"),
+                Set::of,
+                new PlacementDirectory(),
+                (types, isConnected) -> Mono.empty());
+        RoundSession session = new RoundSession(
+                member, new RecordingTransport(ScriptedPlacementService.order("lock", 7)), LIMIT, TimeSource.of(clock));
+
+        CompletableFuture<Void> end = session.run("placement").toFuture();
+        clock.advanceTimeBy(LIMIT);
+
+        assertThat(end)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("dissemination timeout after 20s: no order has followed 'lock' of version 7");
+    }
+
     private final class RecordingTransport implements PlacementTransport {
+
+        private final List<PlacementOrder> orders;
+
+        RecordingTransport(PlacementOrder... orders) {
+            this.orders = List.of(orders);
+        }
 
         @Override
         public Flux<PlacementOrder> report(String address, Flux<Host> messages) {
             messages.subscribe(sent::add);
-            return Flux.never();
+            return Flux.fromIterable(orders).concatWith(Flux.never());
         }
 
         @Override

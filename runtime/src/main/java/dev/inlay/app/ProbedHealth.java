@@ -43,13 +43,15 @@ final class ProbedHealth implements AppHealth {
             LOG.info("Health checks of the application have started");
             checks.update(Flux.interval(Duration.ZERO, settings.interval(), time.scheduler())
                     .onBackpressureDrop()
-                    .concatMap(tick -> check(), 0)
+                    .concatMap(tick -> check(tick == 0), 0)
                     .subscribe());
         }
     }
 
-    private Mono<Void> check() {
-        return probe.timeout(settings.timeout(), time.scheduler())
+    /** The first check loads classes, which can use up its time. Without a second try the start would take an interval longer. */
+    private Mono<Void> check(boolean isFirst) {
+        Mono<Void> limited = probe.timeout(settings.timeout(), time.scheduler());
+        return (isFirst ? limited.onErrorResume(TimeoutException.class, late -> limited) : limited)
                 .doOnSuccess(done -> record(true, ""))
                 .onErrorResume(error -> {
                     record(false, reasonOf(error));

@@ -121,6 +121,19 @@ class HealthTests {
     }
 
     @Test
+    void onlyTheFirstCheckIsRepeatedAtOnceAfterATimeout() {
+        result = Mono.never();
+        start();
+        result = Mono.empty();
+        clock.advanceTimeBy(CHECK.timeout());
+        assertThat(health.isHealthy()).isTrue();
+
+        result = Mono.never();
+        passInterval();
+        assertThat(checks).hasValue(3);
+    }
+
+    @Test
     void noChecksRunAfterStop() {
         start();
         health.stop();

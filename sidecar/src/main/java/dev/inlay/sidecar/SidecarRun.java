@@ -51,6 +51,7 @@ final class SidecarRun implements Run {
     private final AtomicReference<@Nullable SidecarParts> currentParts = new AtomicReference<>();
     private final Sinks.Empty<Void> failure = Sinks.empty();
     private final Disposable.Composite background = Disposables.composite();
+    private volatile boolean isStopping;
 
     /** Restarts or stops the sidecar for changes that hot reload cannot apply. */
     private final class ReloadHandler implements ReloadListener {
@@ -109,7 +110,8 @@ final class SidecarRun implements Run {
                             .map(this::assemble)
                             .flatMap(this::open);
                 })
-                .onErrorMap(StartupException::logAndConvert);
+                // A shutdown closes the components that are still starting, which is no fault of theirs.
+                .onErrorMap(error -> isStopping ? error : StartupException.logAndConvert(error));
     }
 
     private Mono<Optional<ControlPlaneSettings>> membership() {
@@ -233,6 +235,7 @@ final class SidecarRun implements Run {
     @Override
     public Mono<Void> stop() {
         return Mono.defer(() -> {
+            isStopping = true;
             LOG.info("Shutting down");
             background.dispose();
             SidecarParts parts = currentParts.get();

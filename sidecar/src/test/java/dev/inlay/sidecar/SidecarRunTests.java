@@ -7,10 +7,14 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -204,6 +208,36 @@ class SidecarRunTests {
                 .hasMessageStartingWith("process component statestore error: [INIT_COMPONENT_FAILURE]: initialization"
                         + " error occurred for statestore (state.redis/v1): [INIT_COMPONENT_FAILURE]: initialization"
                         + " error occurred for statestore (state.redis/v1): ");
+    }
+
+    @Test
+    void aShutdownDuringTheStartIsNotReportedAsTheFailureOfAComponent() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
+            silent.setSoTimeout((int) LIMIT.toMillis());
+            write("store.yaml", """
+                    apiVersion: dapr.io/v1alpha1
+                    kind: Component
+                    metadata: {name: store}
+                    spec:
+                      type: state.redis
+                      version: v1
+                      initTimeout: 5m
+                      metadata: [{name: redisHost, value: "127.0.0.1:%d"}]
+                    """.formatted(silent.getLocalPort()));
+            SidecarRun starting = run();
+            CompletableFuture<Void> start = starting.start().toFuture();
+            Socket connection = silent.accept();
+
+            run = null;
+            starting.stop().block(LIMIT);
+            connection.close();
+
+            assertThat(start)
+                    .failsWithin(LIMIT)
+                    .withThrowableThat()
+                    .havingCause()
+                    .isNotInstanceOf(StartupException.class);
+        }
     }
 
     @Test

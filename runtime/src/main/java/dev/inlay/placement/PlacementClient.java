@@ -8,11 +8,8 @@ import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,12 +25,12 @@ import reactor.core.publisher.Mono;
  * continue, and after the restart each instance waits for the {@link AbsentHosts}.
  */
 @InternalApi
-public final class PlacementClient implements Placement {
+public final class PlacementClient extends TablePlacement {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor.placement");
 
-    private static final Duration MIN_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     /** How long after its own return this instance waits for the other hosts of a service that has restarted. */
     private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(10);
@@ -46,13 +43,9 @@ public final class PlacementClient implements Placement {
     private final PlacementTransport transport;
     private final Duration roundTimeout;
     private final TimeSource time;
-    private final PlacementDirectory directory = new PlacementDirectory();
     private final Disposable.Swap connecting = Disposables.swap();
     private final Disposable.Swap returning = Disposables.swap();
-    private final Set<String> everHosted = ConcurrentHashMap.newKeySet();
-    private volatile Set<String> hosted = Set.of();
     private volatile @Nullable PlacementSession session;
-    private volatile MoveListener listener = (types, isConnected) -> Mono.empty();
     private volatile Runnable restartListener = () -> {};
 
     /** The number of failed attempts since the last connection. */
@@ -76,19 +69,14 @@ public final class PlacementClient implements Placement {
     }
 
     @Override
-    public void onMove(MoveListener moves) {
-        listener = moves;
-    }
-
-    @Override
     public void onRestart(Runnable restarts) {
         restartListener = restarts;
     }
 
     @Override
     public void start(PeerAddress self) {
-        PlacementMember member = new PlacementMember(app, self, () -> hosted, directory, listener);
-        connecting.update(Sessions.keepOpen(Mono.defer(() -> connect(member)), MIN_PAUSE, MAX_PAUSE, time)
+        PlacementMember member = new PlacementMember(app, self, this::hostedTypes, directory, listener());
+        connecting.update(Sessions.keepOpen(Mono.defer(() -> connect(member)), MIN_BACKOFF, MAX_BACKOFF, time)
                 .subscribe());
     }
 
@@ -124,8 +112,11 @@ public final class PlacementClient implements Placement {
             LOG.warn("Failed to connect to placement service: {}: {}. Retrying...", address, ErrorMessages.of(error));
         }
         failures++;
+        if (wasConnected) {
+            return cancelAll();
+        }
         directory.replace(PlacementView.UNKNOWN);
-        return wasConnected ? listener.moved(hosted, false) : Mono.empty();
+        return Mono.empty();
     }
 
     private static boolean isShutdown(Throwable error) {
@@ -152,31 +143,19 @@ public final class PlacementClient implements Placement {
     }
 
     @Override
-    public Mono<Void> host(Set<String> types) {
-        return Mono.defer(() -> {
-            Set<String> next = Set.copyOf(types);
-            hosted = next;
-            everHosted.addAll(next);
-            PlacementSession open = session;
-            if (open != null) {
-                open.report();
-            }
-            return awaitHosted(next).then(Mono.defer(() -> awaitEnd(next)));
-        });
-    }
-
-    /** The connection must stay open until the actors of all other types have ended, because others start them when it closes. */
-    private Mono<Void> awaitEnd(Set<String> types) {
-        Set<String> removed = new HashSet<>(everHosted);
-        removed.removeAll(types);
-        return removed.isEmpty() ? Mono.empty() : listener.moved(removed, true);
+    Mono<Void> announce(Set<String> types) {
+        PlacementSession open = session;
+        if (open != null) {
+            open.report();
+        }
+        return awaitHosted(types);
     }
 
     private Mono<Void> awaitHosted(Set<String> types) {
         return Mono.defer(() -> {
             Mono<Void> next = nextChange();
             PlacementView now = directory.view();
-            boolean isDone = !hosted.equals(types)
+            boolean isDone = !hostedTypes().equals(types)
                     || !now.isCurrent()
                     || (now.isSettled() && now.tables().localTypes().equals(types));
             return isDone ? Mono.empty() : next.then(awaitHosted(types));
@@ -184,63 +163,11 @@ public final class PlacementClient implements Placement {
     }
 
     @Override
-    public @Nullable ActorLocation find(String type, String id) {
-        return directory.find(type, id);
-    }
-
-    @Override
-    public Mono<ActorLocation> locate(String type, String id) {
-        return directory.locate(type, id);
-    }
-
-    @Override
-    public boolean belongsHere(String type, String id) {
-        return directory.view().belongsHere(type, id);
-    }
-
-    @Override
-    public Mono<Void> nextChange() {
-        return directory.nextChange();
-    }
-
-    @Override
-    public int epoch() {
-        return directory.epoch();
-    }
-
-    @Override
-    public boolean hasOtherHosts(Set<String> types) {
-        return types.stream().anyMatch(directory.view().tables()::hasOtherHost);
-    }
-
-    @Override
-    public Map<ActorLocation, Set<String>> members() {
-        return directory.view().tables().members();
-    }
-
-    @Override
-    public boolean isReady() {
-        return directory.view().isCurrent();
-    }
-
-    @Override
-    public boolean isHosting(Set<String> types) {
-        PlacementView now = directory.view();
-        return now.isCurrent() && now.tables().localTypes().containsAll(types);
-    }
-
-    @Override
-    public String status() {
-        return isReady() ? "placement: connected" : "placement: disconnected";
-    }
-
-    @Override
     public Mono<Void> close() {
         return Mono.defer(() -> {
             connecting.dispose();
             returning.dispose();
-            directory.replace(PlacementView.UNKNOWN);
-            return listener.moved(hosted, false).doFinally(end -> transport.close());
+            return cancelAll().doFinally(end -> transport.close());
         });
     }
 }

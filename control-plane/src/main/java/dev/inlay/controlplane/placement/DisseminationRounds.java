@@ -32,7 +32,7 @@ final class DisseminationRounds {
     private final ActorClaims claims;
     private final OrderSink orders;
     private final PlacementTimes times;
-    private final Laggards laggards;
+    private final SlowHostBackoff slowHosts;
     private final Map<Long, ActorHost> members = new LinkedHashMap<>();
     private final Map<Long, Newcomer> newcomers = new LinkedHashMap<>();
     private final Set<Long> awaited = new HashSet<>();
@@ -62,11 +62,11 @@ final class DisseminationRounds {
         this.claims = claims;
         this.orders = orders;
         this.times = times;
-        this.laggards = new Laggards(times.disseminateTimeout());
+        this.slowHosts = new SlowHostBackoff(times.disseminateTimeout());
     }
 
     void join(long stream, ActorHost host) {
-        newcomers.put(stream, new Newcomer(host, laggards.excludedUntil(host.name())));
+        newcomers.put(stream, new Newcomer(host, slowHosts.excludedUntil(host.name())));
     }
 
     /** @param version the version that the host answers to, if it names one */
@@ -157,7 +157,7 @@ final class DisseminationRounds {
             default -> {
                 step = Operation.REPORT;
                 awaited.clear();
-                members.values().forEach(host -> laggards.recordSuccess(host.name()));
+                members.values().forEach(host -> slowHosts.recordSuccess(host.name()));
                 pausedUntil = now + times.coalesceWindow().toNanos();
             }
         }
@@ -202,7 +202,7 @@ final class DisseminationRounds {
             ActorHost host = members.remove(stream);
             registry.remove(stream);
             claims.endAt(stream, now + times.lease().toNanos());
-            Duration exclusion = laggards.recordDelay(host.name(), now);
+            Duration exclusion = slowHosts.recordDelay(host.name(), now);
             orders.close(stream, table.version(), exclusion);
         }
         awaited.clear();

@@ -5,11 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits what a host costs the others that repeatedly does not answer in time. Its first delay has no consequence. From
- * the second one in a row on, it is left out of the rounds for a time that doubles with each delay, so the others spend
- * ever less of their time waiting for it. Not thread-safe.
+ * Excludes hosts that repeatedly miss the acknowledgement timeout, with exponential back-off. The first miss has no consequence. From
+ * the second consecutive miss on, the host is left out of the rounds for a time that doubles with each miss. Not thread-safe.
  */
-final class Laggards {
+final class SlowHostBackoff {
 
     private static final int MAX_DOUBLINGS = 5;
 
@@ -19,7 +18,7 @@ final class Laggards {
     private record Delay(int count, long excludedUntil) {}
 
     /** @param timeout the time that a single delay costs */
-    Laggards(Duration timeout) {
+    SlowHostBackoff(Duration timeout) {
         this.timeout = timeout.toNanos();
     }
 

@@ -19,6 +19,7 @@ final class ActiveActor {
     private final ActorKey key;
     private final HostedType type;
     private final CallQueue calls;
+    private final Footprint footprint;
     private final String activationId = RandomIds.uuid();
     private final StateFence fence = new StateFence(activationId);
     private final AtomicBoolean isEnding = new AtomicBoolean();
@@ -36,7 +37,8 @@ final class ActiveActor {
     private boolean isEndClaimed;
 
     /** @param now a monotonic time in nanoseconds */
-    ActiveActor(ActorKey key, HostedType type, long now) {
+    ActiveActor(ActorKey key, HostedType type, Footprint footprint, long now) {
+        this.footprint = footprint;
         this.key = key;
         this.type = type;
         this.calls = new CallQueue(type.settings().maxCallDepth());
@@ -68,18 +70,32 @@ final class ActiveActor {
         return fence;
     }
 
+    Footprint footprint() {
+        return footprint;
+    }
+
     void called(long now) {
         lastCall = now;
     }
 
+    /** The nanoseconds since the end of the last call. */
+    long unusedFor(long now) {
+        return now - lastCall;
+    }
+
     /** In how many nanoseconds the actor is idle; not positive if it is. */
     long idleIn(long now) {
-        return settings().idleTimeout().toNanos() - (now - lastCall);
+        return settings().idleTimeout().toNanos() - unusedFor(now);
     }
 
     /** The timers; null if the actor never had one. */
     synchronized @Nullable ActorTimers timers() {
         return timers;
+    }
+
+    boolean hasTimers() {
+        ActorTimers own = timers();
+        return own != null && !own.list().isEmpty();
     }
 
     synchronized ActorTimers timers(Supplier<ActorTimers> factory) {
@@ -102,7 +118,11 @@ final class ActiveActor {
 
     /** Whether the caller has to deactivate the actor. True for one caller only. */
     boolean beginDeactivation() {
-        return isEnding.compareAndSet(false, true);
+        boolean isFirst = isEnding.compareAndSet(false, true);
+        if (isFirst) {
+            footprint.ending();
+        }
+        return isFirst;
     }
 
     boolean isEnding() {
@@ -217,6 +237,7 @@ final class ActiveActor {
     }
 
     void ended() {
+        footprint.ended();
         end.tryEmitEmpty();
     }
 }

@@ -1,35 +1,28 @@
 package dev.inlay.actor;
 
+import static dev.inlay.actor.Deactivations.forAll;
+
 import dev.inlay.error.ActorError;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.resiliency.Policy;
 import dev.inlay.telemetry.ActorListener;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 
 /**
- * The actors that are active in this instance. A call activates its actor; idle actors are deactivated.
+ * The actors that are active in this instance. A call activates its actor; idle actors are deactivated, and others evicted if memory is short.
  *
  * <p>Invariant: of each actor there is at most one activation here, and the next one begins only when the previous one is
  * deactivated. Thread-safe.
@@ -37,17 +30,6 @@ import reactor.core.publisher.Mono;
 final class ActiveActors {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
-
-    /** Actors that become idle shortly after each other are deactivated together. */
-    private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(200);
-
-    private static final long NEVER = Long.MAX_VALUE;
-
-    /** For the application's own work when an actor is deactivated. */
-    private static final Duration DEACTIVATION_TIMEOUT = Duration.ofSeconds(10);
-
-    /** How many actors the application deactivates at a time. With all at once, an application with many actors would time out. */
-    private static final int MAX_DEACTIVATIONS = 128;
 
     /**
      * How long placement waits for the application's own work, unless calls take longer. Half of the time after which the
@@ -60,14 +42,9 @@ final class ActiveActors {
     private final TimeSource time;
     private final Map<ActorKey, ActiveActor> actors = new ConcurrentHashMap<>();
     private final RunningTurns turns;
-    private final Disposable.Swap idleCheck = Disposables.swap();
-
-    /** When actors are checked next, as a time in nanoseconds since {@link #origin}. */
-    private long nextCheck = NEVER;
-
-    private volatile Function<ActiveActor, Mono<Void>> cleanUp = ended -> Mono.empty();
-
-    private final long origin;
+    private final Deactivations deactivations;
+    private final IdleCheck idleCheck;
+    private final Eviction eviction;
 
     /**
      * A call of an actor.
@@ -77,7 +54,7 @@ final class ActiveActors {
      * @param name the method, reminder or timer
      * @param callers the turns that wait for it
      * @param policy has the timeout of a resiliency policy, if there is one
-     * @param lease is held until the application has finished the turn; null for none
+     * @param permit is held until the application has finished the turn; null for none
      */
     record Call(
             @Nullable String chain,
@@ -85,7 +62,7 @@ final class ActiveActors {
             String name,
             TurnChain callers,
             Policy policy,
-            @Nullable Lease lease) {
+            @Nullable RefCountedPermit permit) {
 
         /** Of the runtime itself. */
         static final Call TRIGGER = new Call(null, false, "", TurnChain.EMPTY, Policy.none(), null);
@@ -108,20 +85,24 @@ final class ActiveActors {
 
     /** @param types returns the type with this name; null if this instance does not host it */
     ActiveActors(Function<String, @Nullable HostedType> types, ActorListener listener, TimeSource time) {
-        this(types, listener, HostedTypes.PLACEMENT_TIMEOUT, time);
+        this(types, listener, HostedTypes.PLACEMENT_TIMEOUT, Eviction.defaultBudget(), time);
     }
 
+    /** @param budget for the footprints of all actors, in bytes */
     ActiveActors(
             Function<String, @Nullable HostedType> types,
             ActorListener listener,
             Duration placementTimeout,
+            long budget,
             TimeSource time) {
         this.moveTimeout = placementTimeout.dividedBy(2);
         this.types = types;
         this.listener = listener;
         this.time = time;
         this.turns = new RunningTurns(listener, time);
-        this.origin = time.nanoTime();
+        this.deactivations = new Deactivations(ended -> actors.remove(ended.key(), ended), listener, time);
+        this.idleCheck = new IdleCheck(actors.values(), deactivations, time);
+        this.eviction = new Eviction(budget, actors.values(), deactivations, time);
     }
 
     /**
@@ -136,7 +117,7 @@ final class ActiveActors {
             HostedType current = types.apply(key.type());
             if (current != null && current.host() != actor.host()) {
                 // The application has connected again, and does not know the actor.
-                beginDeactivation(List.of(actor), ending -> {}, ActiveActors::drainTimeout);
+                deactivations.begin(List.of(actor));
                 return movedAfterEnd(actor);
             }
             CallQueue.Call place;
@@ -159,7 +140,10 @@ final class ActiveActors {
             Mono<T> execution = turn.run(body, () -> deactivate(actor).subscribe());
             return (start == null ? execution : awaitTurn(actor, call, start).then(execution))
                     .onErrorMap(CallQueue.ClosedException.class, closed -> new ActorMovedException())
-                    .doFinally(signal -> turn.callerLeft())
+                    .doFinally(signal -> {
+                        turn.callerLeft();
+                        eviction.evictIfNeeded();
+                    })
                     .onErrorResume(ActiveActors::isCancellation, this::failDetached);
         });
     }
@@ -174,11 +158,8 @@ final class ActiveActors {
         return null;
     }
 
-    /** An actor that a call waits for does not queue behind the others that are deactivated, which can be many. */
     private <T> Mono<T> movedAfterEnd(ActiveActor actor) {
-        if (actor.awaited()) {
-            endOnce(actor).subscribe();
-        }
+        deactivations.expedite(actor);
         return Handoff.fromCaller(actor.end(), time.detachedScheduler()).then(Mono.error(ActorMovedException::new));
     }
 
@@ -212,7 +193,7 @@ final class ActiveActors {
 
     /** Sets the last step of each deactivation, which must not fail. */
     void afterDeactivation(Function<ActiveActor, Mono<Void>> step) {
-        cleanUp = step;
+        deactivations.cleanUpWith(step);
     }
 
     /** The actors that are active now. */
@@ -238,6 +219,13 @@ final class ActiveActors {
         return type;
     }
 
+    /** Fails with {@link ActorError#OVERLOADED} if the actor is not active, and there is no memory for it. */
+    void checkRoomFor(ActorKey key) {
+        if (!actors.containsKey(key)) {
+            eviction.checkRoomFor(key);
+        }
+    }
+
     /** The active actor, which is activated if necessary. */
     ActiveActor activate(ActorKey key) {
         ActiveActor active = actors.get(key);
@@ -245,9 +233,10 @@ final class ActiveActors {
             return active;
         }
         HostedType type = type(key.type());
-        checkIdleIn(type.settings().idleTimeout().toNanos());
+        idleCheck.checkIn(type.settings().idleTimeout().toNanos());
+        eviction.evictIfNeeded();
         return actors.computeIfAbsent(key, absent -> {
-            ActiveActor created = new ActiveActor(absent, type, time.nanoTime());
+            ActiveActor created = new ActiveActor(absent, type, eviction.count(absent, type.host()), time.nanoTime());
             Mono<Void> earlierTurn = turns.holdOn(absent);
             if (earlierTurn != null) {
                 created.holdUntil(earlierTurn);
@@ -266,48 +255,9 @@ final class ActiveActors {
         return turns.stuck();
     }
 
-    /** One timer for all actors, which runs when the first of them may be idle. */
-    private synchronized void checkIdleIn(long nanos) {
-        long delay = Math.max(nanos, MIN_CHECK_INTERVAL.toNanos());
-        long due = time.nanoTime() - origin + delay;
-        if (due < nextCheck) {
-            nextCheck = due;
-            idleCheck.update(time.detachedScheduler().schedule(this::deactivateIdle, delay, TimeUnit.NANOSECONDS));
-        }
-    }
-
-    private void deactivateIdle() {
-        synchronized (this) {
-            nextCheck = NEVER;
-        }
-        long now = time.nanoTime();
-        long next = NEVER;
-        List<ActiveActor> idle = new ArrayList<>();
-        for (ActiveActor actor : actors.values()) {
-            if (actor.isEnding()) {
-                continue;
-            }
-            long remaining = actor.idleIn(now);
-            if (remaining <= 0 && actor.calls().closeIfUnused()) {
-                idle.add(actor);
-            } else {
-                // One with a call in progress becomes idle only a whole timeout after it.
-                next = Math.min(
-                        next,
-                        remaining > 0
-                                ? remaining
-                                : actor.settings().idleTimeout().toNanos());
-            }
-        }
-        if (next != NEVER) {
-            checkIdleIn(next);
-        }
-        beginDeactivation(idle, actor -> {}, ActiveActors::drainTimeout);
-    }
-
     /** Deactivates all actors as if they were idle, and for some rounds those that this activates. Never fails. */
     Mono<Void> deactivateAll() {
-        return Mono.defer(() -> deactivate(List.copyOf(actors.values()), actor -> {}))
+        return Mono.defer(() -> deactivate(all()))
                 .repeat(10, () -> !actors.isEmpty())
                 .then();
     }
@@ -341,7 +291,7 @@ final class ActiveActors {
     /** Deactivates all actors at once, because other instances may run them already. Cancels their calls. Never fails. */
     Mono<Void> cancelAll() {
         return Mono.defer(() -> {
-            List<ActiveActor> all = List.copyOf(actors.values());
+            List<ActiveActor> all = all();
             // First closed, so that waiting calls are not cancelled, but made where the actor is then.
             Mono<Void> moved = deactivateMoved(all);
             all.forEach(actor -> actor.cancelCalls(new CancelledException()));
@@ -350,8 +300,11 @@ final class ActiveActors {
     }
 
     private Mono<Void> deactivateMoved(List<ActiveActor> moved) {
-        Mono<Void> end =
-                deactivate(moved, actor -> listener.actorMoved(actor.key().type()));
+        deactivations.begin(moved, actor -> {
+            listener.actorMoved(actor.key().type());
+            return actor.settings().drainTimeout();
+        });
+        Mono<Void> end = forAll(moved, ActiveActor::end);
         Mono<Void> callsEnd = forAll(moved, actor -> actor.calls().close());
         Mono<Void> timeout = Mono.when(callsEnd, Mono.delay(moveTimeout, time.scheduler()))
                 .doOnSuccess(
@@ -365,98 +318,24 @@ final class ActiveActors {
      * Never fails.
      */
     Mono<Void> deactivate(ActiveActor actor) {
-        return Mono.defer(() -> deactivate(List.of(actor), ending -> {}));
+        return Mono.defer(() -> deactivate(List.of(actor)));
     }
 
-    /**
-     * Closes actors at once and deactivates them when their calls in progress have ended, which are cancelled if they take longer
-     * than the type allows. This begins immediately, and goes on if nobody waits for the result. Never fails.
-     *
-     * @param onBegin is called for each actor that is not being deactivated already
-     */
-    private Mono<Void> deactivate(List<ActiveActor> ending, Consumer<ActiveActor> onBegin) {
-        beginDeactivation(ending, onBegin, ActiveActors::drainTimeout);
+    /** The deactivation begins immediately, and goes on if nobody waits for the result. */
+    private Mono<Void> deactivate(List<ActiveActor> ending) {
+        deactivations.begin(ending);
         return forAll(ending, ActiveActor::end);
-    }
-
-    private static Duration drainTimeout(ActiveActor actor) {
-        return actor.settings().drainTimeout();
     }
 
     /** Deactivates each actor when its calls in progress have ended. They have this time in place of the drain timeout. */
     void deactivateAll(Duration timeout) {
-        beginDeactivation(List.copyOf(actors.values()), ending -> {}, actor -> timeout);
+        deactivations.begin(all(), actor -> timeout);
     }
 
     /** Completes when the calls have ended that run or wait now. Later calls are still made. Never fails. */
     Mono<Void> callsEnded() {
         return forAll(actors.keySet(), key -> call(key, Call.TRIGGER, () -> true, actor -> Mono.<Void>empty())
                 .onErrorComplete());
-    }
-
-    private void beginDeactivation(
-            List<ActiveActor> ending, Consumer<ActiveActor> onBegin, Function<ActiveActor, Duration> drainTimeout) {
-        Flux<ActiveActor> drained = Flux.create(sink -> forAll(
-                        ending,
-                        actor -> Mono.defer(() -> {
-                            if (!actor.beginDeactivation()) {
-                                return Mono.empty();
-                            }
-                            onBegin.accept(actor);
-                            return endCalls(actor, drainTimeout.apply(actor))
-                                    .doOnSuccess(ended -> endOrQueue(actor, sink));
-                        }))
-                .subscribe(null, sink::error, sink::complete));
-        drained.flatMap(this::endOnce, MAX_DEACTIVATIONS).subscribe();
-    }
-
-    private void endOrQueue(ActiveActor actor, FluxSink<ActiveActor> queue) {
-        if (actor.drained()) {
-            endOnce(actor).subscribe();
-        } else {
-            queue.next(actor);
-        }
-    }
-
-    /** Subscribes for all items at once. A {@code flatMap} would go through all that remain whenever one of them ends. */
-    private static <T> Mono<Void> forAll(Collection<T> items, Function<T, Mono<Void>> work) {
-        return Mono.defer(() -> Mono.when(items.stream().map(work).toList()));
-    }
-
-    private Mono<Void> endCalls(ActiveActor actor, Duration drainTimeout) {
-        actor.closeTimers();
-        Mono<Void> callsEnd = actor.calls().close();
-        actor.releaseHold();
-        return callsEnd.timeout(
-                drainTimeout,
-                Mono.defer(() -> {
-                    actor.cancelCalls(new CancelledException());
-                    return callsEnd;
-                }),
-                time.scheduler());
-    }
-
-    private Mono<Void> endOnce(ActiveActor actor) {
-        if (!actor.claimEnd()) {
-            return Mono.empty();
-        }
-        // This is the thread of the last caller, or of one whose call has failed.
-        return Handoff.leaveThread(time.detachedScheduler())
-                .then(time.track(
-                        () -> "the deactivation of the actor '" + actor.key() + "'",
-                        Mono.defer(() -> actor.host().deactivate(actor.key()))))
-                .timeout(DEACTIVATION_TIMEOUT, time.scheduler())
-                .doOnSuccess(done -> listener.actorDeactivated(actor.key().type(), true))
-                .onErrorResume(error -> {
-                    listener.actorDeactivated(actor.key().type(), false);
-                    LOG.warn("Failed to deactivate actor '{}': {}", actor.key(), ErrorMessages.of(error));
-                    return Mono.empty();
-                })
-                .then(Mono.defer(() -> cleanUp.apply(actor)))
-                .doFinally(signal -> {
-                    actors.remove(actor.key(), actor);
-                    actor.ended();
-                });
     }
 
     /** Completes when the actors that are being deactivated have ended, however long that takes. Never fails. */
@@ -466,7 +345,7 @@ final class ActiveActors {
 
     /** Stops the check for idle actors, and the turns that are left. */
     void close() {
-        idleCheck.dispose();
+        idleCheck.close();
         turns.close();
     }
 }

@@ -7,6 +7,7 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
+import dev.inlay.placement.MemberPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobTarget;
@@ -76,7 +77,11 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     placement.isShared());
             this.hosting = new ActorHosting(context, placement, states::isConfigured, this::remind);
             this.active = new ActiveActors(
-                    hosting::find, context.telemetry().actorListener(), hosting.placementTimeout(), context.time());
+                    hosting::find,
+                    context.telemetry().actorListener(),
+                    hosting.placementTimeout(),
+                    Eviction.defaultBudget(),
+                    context.time());
             this.fences = new FenceUpkeep(active, states, context.time());
             this.router = new ActorRouter(
                     placement,
@@ -85,9 +90,17 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     context.policies(),
                     context.telemetry(),
                     () -> placement.isShared() || !hosting.isStarted(),
+                    this::ownAppId,
                     context.time());
             this.client = new Actors(
                     context.app(), placement, hosting, active, router, states, context.scheduler(), context.time());
+        }
+
+        /** A placement service shares an actor type among all its hosts, as Dapr's does, so only a cluster keeps applications apart. */
+        private @Nullable String ownAppId(String type) {
+            return placement instanceof MemberPlacement && hosting.canHost(type)
+                    ? context.app().appId()
+                    : null;
         }
 
         private Mono<Void> remind(DueJob job) {

@@ -62,9 +62,9 @@ final class ActorBudget {
         total.addAndGet(-bytes);
     }
 
-    /** Reserves bytes until the lease ends. */
-    Lease lease(ActorKey actor, long bytes) {
+    /** Reserves bytes until the permit ends. */
+    RefCountedPermit permit(ActorKey actor, long bytes) {
         reserve(actor, bytes);
-        return new Lease(() -> release(actor, bytes));
+        return new RefCountedPermit(() -> release(actor, bytes));
     }
 }

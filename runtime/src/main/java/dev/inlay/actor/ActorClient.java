@@ -14,6 +14,9 @@ import reactor.core.publisher.Mono;
  */
 public interface ActorClient {
 
+    /** The header, or the metadata of a gRPC request, that does for a call of Dapr's API what {@link #ofApplication} does. */
+    String APP_ID_HEADER = "inlay-actor-app-id";
+
     /**
      * An object that calls an actor. Each method of the interface calls the method with the same name. It may return a
      * {@code Mono}, a {@code Flux} for a list, or a plain value; then it blocks, and must not be called on an event loop.
@@ -49,6 +52,16 @@ public interface ActorClient {
      */
     default <T> Mono<T> invoke(ActorKey actor, String method, @Nullable Object argument, Class<T> type) {
         return invoke(actor, method, argument, TypeRef.of(type));
+    }
+
+    /**
+     * A client that calls only the actors of one application, for an actor type that several applications of a cluster have. Without
+     * it, a caller reaches the actors of its own application, or else those of the only application that hosts the type.
+     *
+     * @throws IllegalArgumentException if the app id is empty
+     */
+    default ActorClient ofApplication(String appId) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot choose an application");
     }
 
     /** The blocking variant of this client. */

@@ -35,6 +35,11 @@ public interface ActorHost {
         return false;
     }
 
+    /** Whether the type is known to have this method. False for a host that cannot tell before a call. */
+    default boolean hasMethod(String actorType, String method) {
+        return false;
+    }
+
     /** Whether the actors are objects of this process. They can be called before the application accepts other calls. */
     default boolean isInProcess() {
         return false;

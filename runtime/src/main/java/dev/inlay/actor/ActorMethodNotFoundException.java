@@ -6,6 +6,11 @@ public final class ActorMethodNotFoundException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public ActorMethodNotFoundException(ActorKey actor, String method) {
-        super("actor method not found: actors/" + actor.type() + "/" + actor.id() + "/method/" + method);
+        super(message(actor, method));
+    }
+
+    /** Other instances recognize the exception by this text. */
+    static String message(ActorKey actor, String method) {
+        return "actor method not found: actors/" + actor.type() + "/" + actor.id() + "/method/" + method;
     }
 }

@@ -1,11 +1,13 @@
 package dev.inlay.actor;
 
+import dev.inlay.actor.ActorApplications.Target;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
 import dev.inlay.peer.ActorReminder;
 import dev.inlay.peer.IncomingActorCalls;
@@ -27,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -64,7 +67,10 @@ final class ActorRouter implements IncomingActorCalls {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+    private static final Duration MAX_WAIT_FOR_METHOD = Duration.ofSeconds(30);
+
     private final Placement placement;
+    private final ActorApplications applications;
     private final ActiveActors actors;
     private final OutgoingActorCalls remote;
     private final ResiliencyPolicies policies;
@@ -76,7 +82,10 @@ final class ActorRouter implements IncomingActorCalls {
     private final ActorBudget callBudget;
     private final ActorBudget timerBudget = ActorBudget.ofHeap("timers");
 
-    /** @param canAppear whether a type that no instance hosts may soon have a host */
+    /**
+     * @param canAppear whether a type that no instance hosts may soon have a host
+     * @param ownAppId see {@link ActorApplications}
+     */
     ActorRouter(
             Placement placement,
             ActiveActors actors,
@@ -84,8 +93,18 @@ final class ActorRouter implements IncomingActorCalls {
             ResiliencyPolicies policies,
             Telemetry telemetry,
             BooleanSupplier canAppear,
+            Function<String, @Nullable String> ownAppId,
             TimeSource time) {
-        this(placement, actors, remote, policies, telemetry, canAppear, time, ActorBudget.ofHeap("calls in progress"));
+        this(
+                placement,
+                actors,
+                remote,
+                policies,
+                telemetry,
+                canAppear,
+                ownAppId,
+                time,
+                ActorBudget.ofHeap("calls in progress"));
     }
 
     /** @param callBudget limits the calls in progress, wherever they wait: for a turn, for placement or for another instance */
@@ -96,11 +115,13 @@ final class ActorRouter implements IncomingActorCalls {
             ResiliencyPolicies policies,
             Telemetry telemetry,
             BooleanSupplier canAppear,
+            Function<String, @Nullable String> ownAppId,
             TimeSource time,
             ActorBudget callBudget) {
         this.callBudget = callBudget;
         this.slots = new TriggerSlots(time);
         this.placement = placement;
+        this.applications = new ActorApplications(placement, ownAppId);
         this.actors = actors;
         this.remote = remote;
         this.policies = policies;
@@ -112,22 +133,46 @@ final class ActorRouter implements IncomingActorCalls {
 
     /** Calls a method of an actor, wherever it is. */
     Mono<InvokeResponse> call(ActorKey actor, InvokeRequest request) {
-        return telemetry.observeActorCall(actor.type(), actor.id(), request, traced -> admitted(
-                        actor,
-                        traced,
-                        lease -> withRetries(
-                                actor,
-                                () -> route(
-                                        actor,
-                                        isHere -> callHere(actor, traced, isHere, lease),
-                                        there -> remote.invoke(
-                                                there.address(), there.appId(), actor.type(), actor.id(), traced))))
-                .onErrorMap(ActorRouter::failed));
+        Target target = applications.target(actor, request.headers());
+        return telemetry.observeActorCall(
+                actor.type(), actor.id(), ActorApplications.withoutChoice(request), traced -> admitted(
+                                actor, traced, permit -> withRetries(actor, () -> attempt(target, traced, permit)))
+                        .onErrorMap(ActorRouter::failed));
+    }
+
+    private Mono<InvokeResponse> attempt(Target target, InvokeRequest request, RefCountedPermit permit) {
+        ActorKey actor = target.actor();
+        long start = time.nanoTime();
+        return route(target, isHere -> callHere(actor, request, isHere, permit), there -> remote.invoke(
+                        there.address(), there.appId(), actor.type(), actor.id(), request)
+                .onErrorResume(
+                        PeerException.class,
+                        error -> !applications.isForeign(target) && waitsForMethod(actor, request, error, start)
+                                ? nextAttempt().then(Mono.error(ActorMovedException::new))
+                                : Mono.error(error)));
+    }
+
+    /**
+     * Whether the host lacks a method that this instance has. Then they run different versions, and the actor may soon move to the other
+     * one. A method that this instance does not know either may be misspelt, so its call does not wait.
+     */
+    private boolean waitsForMethod(ActorKey actor, InvokeRequest request, PeerException error, long start) {
+        String method = request.actorMethod();
+        if (!String.valueOf(error.description()).endsWith(ActorMethodNotFoundException.message(actor, method))
+                || !actors.hosts(actor.type())) {
+            return false;
+        }
+        HostedType type = actors.type(actor.type());
+        Duration waited = time.since(start);
+        Duration callTimeout = type.settings().callTimeout();
+        return type.host().hasMethod(actor.type(), method)
+                && waited.compareTo(MAX_WAIT_FOR_METHOD) < 0
+                && (callTimeout == null || waited.compareTo(callTimeout) < 0);
     }
 
     private Mono<InvokeResponse> admitted(
-            ActorKey actor, InvokeRequest request, Function<Lease, Mono<InvokeResponse>> call) {
-        return Mono.using(() -> callBudget.lease(actor, bytes(actor, request)), call, Lease::release);
+            ActorKey actor, InvokeRequest request, Function<RefCountedPermit, Mono<InvokeResponse>> call) {
+        return Mono.using(() -> callBudget.permit(actor, bytes(actor, request)), call, RefCountedPermit::release);
     }
 
     private static long bytes(ActorKey actor, InvokeRequest request) {
@@ -153,7 +198,7 @@ final class ActorRouter implements IncomingActorCalls {
                 .doOnError(error -> isLocal.set(!(error instanceof ActorMovedException)));
         return withRetries(
                         actor,
-                        () -> route(actor, here, there -> remote.remind(
+                        () -> route(applications.target(actor, MessageHeaders.empty()), here, there -> remote.remind(
                                         there.address(), there.appId(), message(actor, reminder))
                                 .thenReturn(ActorHost.TriggerResult.CONTINUE)
                                 .onErrorResume(
@@ -238,20 +283,33 @@ final class ActorRouter implements IncomingActorCalls {
                 && canAppear.getAsBoolean();
     }
 
+    /** Routes what was meant for this instance. */
+    private <T> Mono<T> routeHere(ActorKey actor, Function<BooleanSupplier, Mono<T>> here) {
+        return route(
+                new Target(actor, null),
+                here,
+                elsewhere -> Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED)));
+    }
+
     /**
      * Finds the actor, and calls it there.
      *
      * @param here is called with a condition that is false as soon as the actor may have moved
      */
     private <T> Mono<T> route(
-            ActorKey actor, Function<BooleanSupplier, Mono<T>> here, Function<ActorLocation, Mono<T>> there) {
+            Target target, Function<BooleanSupplier, Mono<T>> here, Function<ActorLocation, Mono<T>> there) {
+        ActorKey actor = target.actor();
         return Mono.defer(() -> {
                     int epoch = placement.epoch();
-                    ActorLocation location = placement.find(actor.type(), actor.id());
+                    String type = applications.placedType(target);
+                    ActorLocation location = placement.find(type, actor.id());
                     if (location == null) {
-                        return Handoff.fromCaller(placement.locate(actor.type(), actor.id()), time.detachedScheduler())
-                                .switchIfEmpty(Mono.error(() -> InlayException.of(ActorError.NO_ADDRESS, actor)))
+                        return Handoff.fromCaller(placement.locate(type, actor.id()), time.detachedScheduler())
+                                .switchIfEmpty(Mono.error(() -> applications.noHost(target)))
                                 .then(Mono.error(ActorMovedException::new));
+                    }
+                    if (!target.accepts(location)) {
+                        return Mono.<T>error(applications.noHost(target));
                     }
                     if (location.isLocal() && !actors.hosts(actor.type())) {
                         // The application has just withdrawn the type, and placement does not know it yet.
@@ -259,13 +317,16 @@ final class ActorRouter implements IncomingActorCalls {
                     }
                     return location.isLocal() ? here.apply(() -> placement.epoch() == epoch) : there.apply(location);
                 })
-                .onErrorResume(ActorMovedException.class, moved -> route(actor, here, there));
+                .onErrorResume(ActorMovedException.class, moved -> route(target, here, there));
     }
 
-    private Mono<InvokeResponse> callHere(ActorKey actor, InvokeRequest request, BooleanSupplier isHere, Lease lease) {
+    private Mono<InvokeResponse> callHere(
+            ActorKey actor, InvokeRequest request, BooleanSupplier isHere, RefCountedPermit permit) {
         // Other instances must not reach other routes of the application.
         Actors.ActorNames.check("actorId", actor.id());
         HostedType type = actors.type(actor.type());
+        // Not for reminders: their slots limit them, and a refusal would use up an attempt.
+        actors.checkRoomFor(actor);
         String chain = type.settings().maxCallDepth() == 0 ? null : chainOf(request);
         boolean isReadOnly = type.host().isReadOnly(actor.type(), request.method());
         ActiveActors.Call call = new ActiveActors.Call(
@@ -274,7 +335,7 @@ final class ActorRouter implements IncomingActorCalls {
                 request.method(),
                 TurnChain.of(request.headers()),
                 policies.forActiveActor(actor.type()),
-                lease);
+                permit);
         Mono<InvokeResponse> response = actors.call(actor, call, isHere, turn -> turn.actor()
                 .host()
                 .invoke(actor, request.withHeaders(turn.addTo(request.headers()))));
@@ -303,7 +364,7 @@ final class ActorRouter implements IncomingActorCalls {
 
     /** Never fails: errors are logged, and the timer goes on. */
     private Mono<ActorHost.TriggerResult> deliver(ActorKey actor, ActorTrigger timer) {
-        return route(actor, isHere -> triggerHere(actor, timer, isHere), ActorRouter::<ActorHost.TriggerResult>moved)
+        return routeHere(actor, isHere -> triggerHere(actor, timer, isHere))
                 .doOnSuccess(result -> listener.timerDelivered(actor.type(), true))
                 .onErrorResume(error -> {
                     listener.timerDelivered(actor.type(), false);
@@ -340,6 +401,10 @@ final class ActorRouter implements IncomingActorCalls {
                                         turn -> turn.actor()
                                                 .host()
                                                 .trigger(actor, trigger.withHeaders(turn.addTo(traced))))))
+                .onErrorMap(
+                        error -> error instanceof ActorMethodNotFoundException
+                                && trigger.kind() == ActorTrigger.Kind.REMINDER,
+                        missing -> UndeliveredException.declined(ErrorMessages.of(missing)))
                 // Unlike a call, it may be delivered twice.
                 .onErrorMap(ActiveActors.CancelledException.class, cancelled -> new ActorMovedException());
     }
@@ -348,12 +413,7 @@ final class ActorRouter implements IncomingActorCalls {
     public Mono<InvokeResponse> invoke(String type, String id, InvokeRequest request) {
         ActorKey actor = new ActorKey(type, id);
         return telemetry.observeReceivedActorCall(type, id, request, traced -> admitted(
-                        actor,
-                        traced,
-                        lease -> route(
-                                actor,
-                                isHere -> callHere(actor, traced, isHere, lease),
-                                ActorRouter::<InvokeResponse>moved))
+                        actor, traced, permit -> routeHere(actor, isHere -> callHere(actor, traced, isHere, permit)))
                 .onErrorMap(ActorRouter::failed));
     }
 
@@ -362,14 +422,10 @@ final class ActorRouter implements IncomingActorCalls {
         ActorKey actor = new ActorKey(reminder.type(), reminder.id());
         ActorTrigger trigger =
                 ActorTrigger.reminder(reminder.name(), new JobData(reminder.dataType(), reminder.data()));
-        return route(actor, isHere -> triggerHere(actor, trigger, isHere), ActorRouter::<ActorHost.TriggerResult>moved)
+        return routeHere(actor, isHere -> triggerHere(actor, trigger, isHere))
                 .onErrorMap(ActorRouter::failed)
                 .flatMap(result -> result == ActorHost.TriggerResult.CANCEL
                         ? Mono.error(new IllegalStateException(CANCELLED))
                         : Mono.empty());
-    }
-
-    private static <T> Mono<T> moved(ActorLocation elsewhere) {
-        return Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED));
     }
 }

@@ -123,6 +123,7 @@ final class ActorStates {
                     }
                     if (active != null && !values.isEmpty()) {
                         active.fence().hasState(true);
+                        values.forEach((name, value) -> active.footprint().valueHas(name, lengthOf(value.value())));
                     }
                     return values;
                 })
@@ -201,9 +202,16 @@ final class ActorStates {
         return operations.isEmpty()
                 ? Mono.empty()
                 : transact(active, keys, operations)
-                        .doOnSuccess(done ->
-                                active.fence().hasState(operations.stream().allMatch(ActorStates::lasts)))
+                        .doOnSuccess(done -> {
+                            active.fence().hasState(operations.stream().allMatch(ActorStates::lasts));
+                            changes.forEach(
+                                    change -> active.footprint().valueHas(change.key(), lengthOf(change.value())));
+                        })
                         .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
+    }
+
+    private static int lengthOf(@Nullable StateValue value) {
+        return value == null ? 0 : value.bytes().length;
     }
 
     private static boolean lasts(StoreOperation operation) {

@@ -38,20 +38,20 @@ final class TriggerSlots {
         return new Limiter("reminders and timers", slots, UNLIMITED, time.detachedScheduler());
     }
 
-    /** Runs a delivery when it has a slot, which is free again at the end of the lease. */
-    <T> Mono<T> run(ActiveActor actor, Function<Lease, Mono<T>> delivery) {
+    /** Runs a delivery when it has a slot, which is free again at the end of the permit. */
+    <T> Mono<T> run(ActiveActor actor, Function<RefCountedPermit, Mono<T>> delivery) {
         Limiter slots = actor.host().isInProcess() ? inProcess : outOfProcess;
         return withPermit(actor.triggerOrder(() -> limiter(1)), first -> withPermit(slots, delivery));
     }
 
-    private <T> Mono<T> withPermit(Limiter limiter, Function<Lease, Mono<T>> task) {
+    private <T> Mono<T> withPermit(Limiter limiter, Function<RefCountedPermit, Mono<T>> task) {
         return Mono.defer(() -> {
             Limiter.Permit permit = limiter.permit(0);
             return Mono.using(
-                    () -> new Lease(permit::release),
-                    lease -> Handoff.fromCaller(permit.acquire(), time.detachedScheduler())
-                            .then(Mono.defer(() -> task.apply(lease))),
-                    Lease::release);
+                    () -> new RefCountedPermit(permit::release),
+                    shared -> Handoff.fromCaller(permit.acquire(), time.detachedScheduler())
+                            .then(Mono.defer(() -> task.apply(shared))),
+                    RefCountedPermit::release);
         });
     }
 }

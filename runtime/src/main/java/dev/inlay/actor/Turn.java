@@ -42,7 +42,7 @@ final class Turn {
     private final AtomicBoolean isFinished = new AtomicBoolean();
     private State state = State.WAITING;
     private @Nullable Consumer<Throwable> failCaller;
-    private @Nullable Lease lease;
+    private @Nullable RefCountedPermit permit;
     private volatile boolean isCallerGone;
     private volatile boolean isIdentified;
 
@@ -140,8 +140,8 @@ final class Turn {
             if (cancellation == null) {
                 state = State.RUNNING;
                 failCaller = caller::error;
-                Lease shared = call.lease();
-                lease = shared != null && shared.retain() ? shared : null;
+                RefCountedPermit shared = call.permit();
+                permit = shared != null && shared.retain() ? shared : null;
                 running.add(this);
                 return true;
             }
@@ -272,8 +272,8 @@ final class Turn {
     private void finish() {
         if (isFinished.compareAndSet(false, true)) {
             running.remove(this);
-            if (lease != null) {
-                lease.release();
+            if (permit != null) {
+                permit.release();
             }
         }
     }

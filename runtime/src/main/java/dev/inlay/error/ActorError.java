@@ -86,7 +86,8 @@ public enum ActorError implements ErrorCode {
             "actor call timeout: '%s' did not respond within %s; the call may have been executed",
             Reason.of("INLAY_ACTOR_CALL_TIMEOUT")),
     /**
-     * The calls in progress or the timers, of one actor or of all, hold as much memory as they may. The request was not executed.
+     * The calls in progress or the timers, of one actor or of all, or the active actors hold as much memory as they may. The request
+     * was not executed.
      *
      * <p>Retry later, and look for a stuck turn in the log. If the load is normal, spread it over more actors, or raise the heap,
      * of which the limits are a share.
@@ -98,6 +99,20 @@ public enum ActorError implements ErrorCode {
             GrpcStatus.RESOURCE_EXHAUSTED,
             "actor overloaded: '%s' is refused, because %s would hold more than %s bytes (cure: retry later, or raise the heap)",
             Reason.of("INLAY_ACTOR_OVERLOADED")),
+    /**
+     * Several applications of a cluster host an actor type of this name, and the caller is none of them. The call was not made.
+     *
+     * <p>Choose the application with {@code actors.ofApplication("shop")}, or over HTTP with the header {@code inlay-actor-app-id}.
+     * Or give the types different names, which does not take their state along.
+     */
+    TYPE_AMBIGUOUS(
+            "ERR_ACTOR_TYPE_AMBIGUOUS",
+            Category.ACTOR,
+            409,
+            GrpcStatus.FAILED_PRECONDITION,
+            "the actor type '%s' is hosted by several applications: %s (cure: choose one with ActorClient.ofApplication, or with the"
+                    + " header inlay-actor-app-id)",
+            Reason.of("INLAY_ACTOR_TYPE_AMBIGUOUS")),
     /**
      * The state of an actor was to be changed by a turn that has ended, or that the runtime has given up after a timeout or because
      * the actor moved. Nothing was written, since other calls may have changed the state in the meantime.

@@ -48,7 +48,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         return new Instance(
                 scheduler,
                 canDeliver,
-                new JobDelivery(context, handlers, declared),
+                new JobDelivery(context, handlers),
                 List.of(
                         typed,
                         raw,

@@ -6,7 +6,6 @@ import dev.inlay.app.internal.Unreachable;
 import dev.inlay.block.BlockContext;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobHandler;
@@ -20,7 +19,7 @@ import reactor.core.publisher.Mono;
  *
  * @param handlers the handlers in this process
  */
-record JobDelivery(BlockContext context, HandlerTable handlers, DeclaredJobs declared) implements JobHandler {
+record JobDelivery(BlockContext context, HandlerTable handlers) implements JobHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
 
@@ -34,11 +33,8 @@ record JobDelivery(BlockContext context, HandlerTable handlers, DeclaredJobs dec
 
         private static final long serialVersionUID = 1;
 
-        private final int status;
-
         RejectedJobException(int status) {
             super("the application has responded with status " + status, null, false, false);
-            this.status = status;
         }
     }
 
@@ -50,38 +46,12 @@ record JobDelivery(BlockContext context, HandlerTable handlers, DeclaredJobs dec
                         JobBlock.TRIGGER, "scheduler", OPERATION, MessageHeaders.empty(), trace -> deliver(job, trace));
         return TriggerLog.warnIfStuck(job.key(), delivery, context.time())
                 .then()
-                .onErrorResume(
-                        JobDelivery::isUnknown, error -> failIfDeclared(name).then(Mono.error(error)))
-                .onErrorResume(JobDelivery::isUnknown, error -> {
-                    // Retries would not help: the application has no code for this job.
-                    LOG.error(
-                            "non-retriable error returned from app while processing triggered job {}. status code returned: {}"
-                                    + " (cure: a method with @Job(\"{}\"), or a handler for POST /job/{})",
-                            name,
-                            NOT_FOUND,
-                            name,
-                            name);
-                    return Mono.empty();
-                })
                 .doOnError(
                         RejectedJobException.class,
                         error -> LOG.error("failed to invoke schedule app job: {}: {}", name, error.getMessage()))
                 .doOnError(
                         error -> !(error instanceof RejectedJobException || error instanceof UndeliveredException),
                         error -> LOG.error("failed to invoke schedule app job: {}", name, error));
-    }
-
-    /** During a rolling deployment, the retry can reach an instance that has the method. */
-    private Mono<Void> failIfDeclared(String name) {
-        return declared.isDeclared(name)
-                .flatMap(isDeclared -> isDeclared
-                        ? Mono.error(
-                                new IllegalStateException("only another version of the application declares this job"))
-                        : Mono.empty());
-    }
-
-    private static boolean isUnknown(Throwable error) {
-        return error instanceof RejectedJobException rejected && rejected.status == NOT_FOUND;
     }
 
     private Mono<Boolean> deliver(DueJob job, MessageHeaders trace) {
@@ -94,11 +64,23 @@ record JobDelivery(BlockContext context, HandlerTable handlers, DeclaredJobs dec
         }
         AppChannel application = context.application().get();
         if (application == null) {
-            return Mono.error(new IllegalStateException("received job, but app channel not initialized"));
+            return Mono.error(noHandler(job, "the application has no method for this job"));
         }
         return JobCallbacks.deliver(application, context.app().appId(), job, trace)
                 .onErrorMap(Unreachable::ofTrigger)
-                .flatMap(status ->
-                        status >= 200 && status < 300 ? Mono.just(true) : Mono.error(new RejectedJobException(status)));
+                .flatMap(status -> status >= 200 && status < 300 ? Mono.just(true) : Mono.error(rejected(job, status)));
+    }
+
+    private static RuntimeException rejected(DueJob job, int status) {
+        return status == NOT_FOUND
+                ? noHandler(job, "the application has responded with status " + status)
+                : new RejectedJobException(status);
+    }
+
+    /** During a rolling deployment, an instance of the other version may have one. */
+    private static UndeliveredException noHandler(DueJob job, String reason) {
+        String name = job.key().name();
+        return UndeliveredException.declined(
+                reason + " (cure: a method with @Job(\"" + name + "\"), or a handler for POST /job/" + name + ")");
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.placement;
 
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.internal.QualifiedTypes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -102,7 +103,7 @@ final class HostTables {
         Map<ActorLocation, Set<String>> members = new HashMap<>();
         types.forEach((type, hosts) -> hosts.hosts().values().forEach(host -> members.computeIfAbsent(
                         host, first -> new HashSet<>())
-                .add(type)));
+                .add(QualifiedTypes.plain(type))));
         return members;
     }
 

@@ -297,7 +297,8 @@ class ActiveActorsTests {
     void aSlowDeactivationIsNotAwaitedUntilAShortPlacementTimeoutClosesTheConnection() {
         ActorType type = new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(1), 0);
         HostedType hosted = new HostedType(type, new WorkingHost(Duration.ofSeconds(9)));
-        ActiveActors actors = new ActiveActors(name -> hosted, ActorListener.NONE, Duration.ofSeconds(4), time);
+        ActiveActors actors = new ActiveActors(
+                name -> hosted, ActorListener.NONE, Duration.ofSeconds(4), Eviction.defaultBudget(), time);
         call(actors, "call", Mono.never());
 
         actors.deactivateMoved(key -> true).subscribe(null, null, () -> events.add("moved"));

@@ -42,7 +42,7 @@ class ActorBudgetTests {
 
     @Test
     void aSingleCallIsNeverTooLarge() {
-        budget.lease(cart(1), 200_000).release();
+        budget.permit(cart(1), 200_000).release();
         assertThatCode(() -> budget.reserve(cart(1), 200_000)).doesNotThrowAnyException();
     }
 
@@ -76,6 +76,7 @@ class ActorBudgetTests {
                 ResiliencyPolicies.none(),
                 Telemetry.none(),
                 () -> false,
+                type -> null,
                 time,
                 budget);
         InvokeRequest request = new InvokeRequest("", "PUT", "add").withBody(MessageBody.of(new byte[40_000]));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -55,6 +56,7 @@ class ActorRouterTests {
                 ResiliencyPolicies.none(),
                 Telemetry.none(),
                 () -> false,
+                type -> null,
                 time);
         return router.remind(new ActorKey("Cart", "42"), ActorTrigger.reminder("expire", JobData.NONE));
     }
@@ -87,6 +89,7 @@ class ActorRouterTests {
                 ResiliencyPolicies.none(),
                 Telemetry.none(),
                 () -> false,
+                type -> null,
                 TimeSource.of(clock));
 
         CompletableFuture<InvokeResponse> call = router.call(
@@ -112,5 +115,13 @@ class ActorRouterTests {
         assertThatThrownBy(() -> remind("error from actor service: (500) Connection refused")
                         .block())
                 .isInstanceOf(InlayException.class);
+    }
+
+    @Test
+    void aReminderThatAnotherInstanceDeclinesIsDeclinedHere() {
+        String report = ErrorMessages.of(UndeliveredException.declined("no method"));
+
+        assertThatThrownBy(() -> remind(report).block())
+                .matches(error -> Outcome.of(error).kind() == Outcome.Kind.DECLINED);
     }
 }

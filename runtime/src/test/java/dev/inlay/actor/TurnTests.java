@@ -322,6 +322,7 @@ class TurnTests {
                     ResiliencyPolicies.none(),
                     Telemetry.none(),
                     () -> false,
+                    type -> null,
                     TimeSource.system());
             app.call(CART, "add");
             outcome(other.call(ORDER, request(app.next().returning(TURN))));

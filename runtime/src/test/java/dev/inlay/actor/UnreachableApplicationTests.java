@@ -208,6 +208,16 @@ class UnreachableApplicationTests implements AppChannel {
         advanceUntil(() -> failed() == 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"job", "reminder"})
+    void aMissingHandlerIsNoAttempt(String kind) {
+        start();
+        application = request -> respond(404, "");
+        schedule(kind);
+
+        assertDeliveredAfterTheOutage();
+    }
+
     @Test
     void anActorThatCannotFindAnotherActorHasMadeAnAttempt() {
         start();

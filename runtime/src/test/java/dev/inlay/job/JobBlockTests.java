@@ -14,7 +14,6 @@ import dev.inlay.component.LogLines;
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
-import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -97,16 +96,36 @@ class JobBlockTests implements AppChannel {
     }
 
     @Test
-    void aJobThatOnlyAnotherVersionDeclaresIsRetriedAfterStatus404() {
+    void aJobWithoutAHandlerWaitsForOneAndUsesUpNoAttempts() {
         startApplication();
-        runtime.client(DeclaredJobs.class).start(Map.of("added", "@every 30s")).block(LIMIT);
         status = 404;
-        advance(Duration.ofSeconds(30));
+        jobs.schedule("added", JobOptions.after(Duration.ofSeconds(1))).block();
+        advance(Duration.ofMinutes(59));
+        requests.clear();
         status = 200;
 
-        advance(Duration.ofSeconds(10));
+        advance(Duration.ofMinutes(5));
 
-        assertThat(requests).hasSize(2);
+        assertThat(requests).hasSize(1);
+        assertThat(jobs.blocking().get("added")).isNull();
+    }
+
+    @Test
+    void aJobThatFindsNoHandlerWithinAnHourFails() {
+        startApplication();
+        status = 404;
+        jobs.schedule("unknown", JobOptions.after(Duration.ofSeconds(1))).block();
+
+        try (LogLines log = new LogLines("dapr.runtime.scheduler")) {
+            advance(Duration.ofMinutes(61));
+
+            assertThat(log.at(Level.ERROR))
+                    .singleElement()
+                    .asString()
+                    .startsWith("Job 'unknown' has failed in its last attempt")
+                    .endsWith("status 404 (cure: a method with @Job(\"unknown\"), or a handler for POST /job/unknown)");
+        }
+        assertThat(jobs.blocking().get("unknown")).isNull();
     }
 
     @Test
@@ -127,18 +146,12 @@ class JobBlockTests implements AppChannel {
     }
 
     @Test
-    void anErrorOfTheApplicationIsRepeatedButNotAMissingHandler() {
+    void anErrorOfTheApplicationIsRepeated() {
         startApplication();
         status = 500;
         jobs.schedule("failing", JobOptions.after(Duration.ofSeconds(1))).block();
         advance(Duration.ofSeconds(10));
         assertThat(requests).hasSize(4);
-
-        requests.clear();
-        status = 404;
-        jobs.schedule("unknown", JobOptions.after(Duration.ofSeconds(1))).block();
-        advance(Duration.ofSeconds(10));
-        assertThat(requests).hasSize(1);
     }
 
     @Test

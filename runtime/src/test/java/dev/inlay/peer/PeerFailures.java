@@ -12,4 +12,8 @@ public final class PeerFailures {
         return PeerException.of(
                 Status.UNAVAILABLE.withCause(new NoResponseException("Connection refused", false, null)));
     }
+
+    public static PeerException internal(String description) {
+        return PeerException.of(Status.INTERNAL.withDescription(description));
+    }
 }

@@ -54,6 +54,25 @@ class SchedulerSimulationTests {
     }
 
     @Test
+    void jobsReachTheOnlyInstanceWithTheirHandlerEvenIfItsDatabaseIsSlower() {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        cluster.calmDown();
+        SimulatedCluster.Replica old = cluster.replica("old-0");
+        old.connect("shop").decline();
+        cluster.replica("old-1").connect("shop").decline();
+        SimulatedCluster.Replica upgraded = cluster.replica("new");
+        upgraded.connect("shop");
+        upgraded.pause(Duration.ofMillis(20));
+        cluster.run(Duration.ofSeconds(3));
+        old.create("added", "shop", every("10s"));
+
+        cluster.run(Duration.ofSeconds(65));
+
+        assertThat(cluster.deliveries("added")).containsExactly(1, 1, 1, 1, 1, 1);
+        assertThat(cluster.violations()).isEmpty();
+    }
+
+    @Test
     void triggersOnceForAllDueTimesThatPassedWhileNoReplicaRan() {
         SimulatedCluster cluster = new SimulatedCluster(1);
         cluster.calmDown();

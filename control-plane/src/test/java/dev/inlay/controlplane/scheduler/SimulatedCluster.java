@@ -38,7 +38,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
  */
 final class SimulatedCluster {
 
-    private static final TriggerListener NO_METRICS = new TriggerListener() {
+    static final TriggerListener NO_METRICS = new TriggerListener() {
         @Override
         public void finished(Delivery delivery, boolean succeeded, Duration latency) {}
 
@@ -217,6 +217,7 @@ final class SimulatedCluster {
         private final Replica replica;
         private final TriggerLoop.Connection connection;
         private boolean isClosed;
+        private boolean declines;
 
         private App(Replica replica, String appId) {
             this.replica = replica;
@@ -232,6 +233,11 @@ final class SimulatedCluster {
         @Override
         public void send(Delivery delivery, Any data) {
             if (isClosed || replica.isDown) {
+                return;
+            }
+            if (declines) {
+                connection.yieldToOtherReplicas();
+                connection.finish(delivery.id(), Outcome.declined("no handler"));
                 return;
             }
             delivered(delivery.trigger());
@@ -250,6 +256,11 @@ final class SimulatedCluster {
         @Override
         public void close() {
             isClosed = true;
+        }
+
+        /** Acts as an instance of a cluster that has no handlers. */
+        void decline() {
+            declines = true;
         }
 
         void disconnect() {

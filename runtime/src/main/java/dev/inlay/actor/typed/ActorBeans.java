@@ -9,7 +9,9 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.state.StoredValue;
@@ -115,6 +117,12 @@ public final class ActorBeans implements ActorHost {
     }
 
     @Override
+    public boolean hasMethod(String actorType, String method) {
+        ActorClass type = types.get(actorType);
+        return type != null && type.method(method) != null;
+    }
+
+    @Override
     public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
         ActorMethod method = method(type(actor), request);
         if (method == null) {
@@ -196,7 +204,12 @@ public final class ActorBeans implements ActorHost {
 
     private static ActorMethod method(ActorClass type, ActorTrigger trigger) {
         if (trigger.kind() == ActorTrigger.Kind.REMINDER) {
-            return ActorClass.find(type.reminders(), "Reminder", trigger.name());
+            try {
+                return ActorClass.find(type.reminders(), "Reminder", trigger.name());
+            } catch (IllegalArgumentException missing) {
+                // During a rolling deployment, the next host of the actor may have the method.
+                throw UndeliveredException.declined(ErrorMessages.of(missing));
+            }
         }
         // Timers that were created by the API may call any public method.
         ActorMethod method =

@@ -33,10 +33,21 @@ final class DefaultActorClient implements ActorClient {
     private final JsonCodec codec;
     private final Failures failures;
     private final BlockingActorClient blocking = new Blocking();
-    private final Map<Class<?>, ActorInterface> interfaces = new ConcurrentHashMap<>();
+    private final Map<Class<?>, ActorInterface> interfaces;
+    private final MessageHeaders fixedHeaders;
 
     DefaultActorClient(RawActorClient raw, JsonCodec codec) {
+        this(raw, codec, new ConcurrentHashMap<>(), JSON);
         CallerContext.load();
+    }
+
+    private DefaultActorClient(
+            RawActorClient raw,
+            JsonCodec codec,
+            Map<Class<?>, ActorInterface> interfaces,
+            MessageHeaders fixedHeaders) {
+        this.interfaces = interfaces;
+        this.fixedHeaders = fixedHeaders;
         this.raw = raw;
         this.codec = codec;
         this.failures = new Failures(codec);
@@ -68,7 +79,7 @@ final class DefaultActorClient implements ActorClient {
     <T> Mono<T> call(ActorKey actor, String method, @Nullable Object[] arguments, List<Type> parameters, Type type) {
         Mono<T> call = Mono.deferContextual(context -> {
             MessageBody body = MessageBody.of(Arguments.write(arguments, parameters, codec));
-            MessageHeaders headers = CallContext.addChain(JSON, context);
+            MessageHeaders headers = CallContext.addChain(fixedHeaders, context);
             return raw.invoke(actor, new InvokeRequest("", "PUT", "", "", headers, body).withPlainMethod(method))
                     .onErrorMap(error -> failures.of(actor, method, error))
                     .flatMap(response -> read(actor, method, response, type));
@@ -95,6 +106,19 @@ final class DefaultActorClient implements ActorClient {
                         e));
             }
         });
+    }
+
+    @Override
+    public ActorClient ofApplication(String appId) {
+        if (appId.isBlank()) {
+            throw new IllegalArgumentException(
+                    "the app id is empty (expected: that of an application that hosts actors)");
+        }
+        return new DefaultActorClient(
+                raw,
+                codec,
+                interfaces,
+                JSON.toBuilder().set(APP_ID_HEADER, appId).build());
     }
 
     @Override

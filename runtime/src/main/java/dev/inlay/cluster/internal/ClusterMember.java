@@ -116,7 +116,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         list = next;
         boolean isNew = next.version() != previous.version();
         if (isNew) {
-            hosts = next.hosts(app.namespace());
+            hosts = next.hosts(app);
             resolver.follow(next);
         }
         placement.follow(hosts, next.stillRunning());

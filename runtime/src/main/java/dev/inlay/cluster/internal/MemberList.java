@@ -1,7 +1,9 @@
 package dev.inlay.cluster.internal;
 
 import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.internal.QualifiedTypes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -72,15 +74,30 @@ record MemberList(String self, long version, Map<String, Entry> members) {
         return all;
     }
 
-    /** The app id of each host in a namespace, by actor type and address. */
-    Map<String, Map<String, String>> hosts(String namespace) {
+    /**
+     * The app id of each host in the namespace of an application, by {@linkplain QualifiedTypes the name of the actor type} and address.
+     * Applications do not share a type, because each has its own state and reminders.
+     */
+    Map<String, Map<String, String>> hosts(AppIdentity reader) {
         Map<String, Map<String, String>> hosts = new HashMap<>();
+        hostsByTypeAndApplication(reader.namespace())
+                .forEach((type, applications) -> applications.forEach((appId, own) -> {
+                    boolean isDefault = applications.size() == 1 || appId.equals(reader.appId());
+                    hosts.put(isDefault ? type : QualifiedTypes.of(appId, type), own);
+                }));
+        return hosts;
+    }
+
+    private Map<String, Map<String, Map<String, String>>> hostsByTypeAndApplication(String namespace) {
+        Map<String, Map<String, Map<String, String>>> hosts = new HashMap<>();
         for (Entry member : members.values()) {
             MemberDescription host = member.description();
             PeerAddress address = host.address();
+            String appId = host.app().appId();
             if (address != null && host.app().namespace().equals(namespace)) {
                 host.actorTypes().forEach(type -> hosts.computeIfAbsent(type, first -> new HashMap<>())
-                        .put(address.toString(), host.app().appId()));
+                        .computeIfAbsent(appId, first -> new HashMap<>())
+                        .put(address.toString(), appId));
             }
         }
         return hosts;

@@ -19,7 +19,9 @@ public record Outcome(Kind kind, String reason) {
         /** The application has received the trigger, or may have. That is one attempt. */
         FAILED,
         /** The application has not received the trigger. That is no attempt. */
-        UNDELIVERED
+        UNDELIVERED,
+        /** The instance has no handler for the trigger, but one of another version may. That is no attempt. */
+        DECLINED
     }
 
     public Outcome {
@@ -39,10 +41,19 @@ public record Outcome(Kind kind, String reason) {
         return new Outcome(Kind.UNDELIVERED, reason);
     }
 
+    public static Outcome declined(String reason) {
+        return new Outcome(Kind.DECLINED, reason);
+    }
+
     /** The outcome of a handler that has failed. */
     public static Outcome of(Throwable error) {
-        return error instanceof UndeliveredException
-                ? undelivered(ErrorMessages.of(error))
+        return error instanceof UndeliveredException undelivered
+                ? undelivered.outcome()
                 : failed(ErrorMessages.of(error));
+    }
+
+    /** Whether it counts as an attempt. Otherwise the trigger waits, and its progress stays the same. */
+    public boolean isAttempt() {
+        return kind == Kind.SUCCEEDED || kind == Kind.FAILED;
     }
 }

@@ -47,15 +47,21 @@ public final class TriggerLog {
                 Disposable::dispose);
     }
 
-    /** Warns once a minute, because an outage concerns every trigger. */
+    /** Warns once a minute, because an outage or a deployment concerns many triggers. */
     public void undelivered(JobKey key, Outcome outcome) {
-        if (isWarningDue()) {
+        if (!isWarningDue()) {
+            LOG.debug("{} waits: {}", nameOf(key), outcome.reason());
+        } else if (outcome.kind() == Outcome.Kind.DECLINED) {
+            LOG.warn(
+                    "{} waits for an instance that has its handler, for up to {} minutes: {}",
+                    nameOf(key),
+                    DeclineTimeout.MAX_WAIT.toMinutes(),
+                    outcome.reason());
+        } else {
             LOG.warn(
                     "{} waits for the application, as do other due triggers. They use up no attempts: {}",
                     nameOf(key),
                     outcome.reason());
-        } else {
-            LOG.debug("{} waits for the application: {}", nameOf(key), outcome.reason());
         }
     }
 

@@ -19,6 +19,9 @@ public final class TriggerRule {
     private static final Duration MIN_REDELIVERY = Duration.ofSeconds(1);
     private static final Duration MAX_REDELIVERY = Duration.ofSeconds(5);
 
+    /** Longer, because the {@link Throttle} does not limit declined triggers: it would delay those that have a handler. */
+    public static final Duration MAX_REDELIVERY_AFTER_DECLINE = Duration.ofSeconds(30);
+
     /** A longer interval could overflow the time of the retry. */
     private static final Duration MAX_RETRY_INTERVAL = Duration.ofDays(365_000);
 
@@ -59,10 +62,11 @@ public final class TriggerRule {
      * @param now when it ended
      */
     public Step after(Job job, Progress progress, Outcome outcome, Instant began, Instant now) {
-        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+        if (!outcome.isAttempt()) {
             Duration late =
                     Duration.ofSeconds(now.getEpochSecond() - progress.due().getEpochSecond());
-            Duration delay = within(late.dividedBy(4), MIN_REDELIVERY, MAX_REDELIVERY);
+            Duration max = outcome.kind() == Outcome.Kind.DECLINED ? MAX_REDELIVERY_AFTER_DECLINE : MAX_REDELIVERY;
+            Duration delay = within(late.dividedBy(4), MIN_REDELIVERY, max);
             return new Step(new NextAttempt(progress, now.plus(delay)), false, null);
         }
         boolean hasFailed = outcome.kind() == Outcome.Kind.FAILED;

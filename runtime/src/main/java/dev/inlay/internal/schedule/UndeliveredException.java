@@ -10,8 +10,27 @@ public final class UndeliveredException extends RuntimeException {
     /** Dapr's protocol between instances carries only the text of an error. */
     private static final String SUFFIX = "; the trigger was not delivered";
 
+    /** Ends with the other suffix, so that an instance of an earlier release lets the trigger wait, too. */
+    private static final String DECLINED = "; the handler is missing" + SUFFIX;
+
     public UndeliveredException(Throwable cause) {
         super(ErrorMessages.of(cause) + (isReportedBy(cause) ? "" : SUFFIX), cause, false, false);
+    }
+
+    private UndeliveredException(String message) {
+        super(message, null, false, false);
+    }
+
+    /** The instance has no handler for the trigger; see {@link Outcome.Kind#DECLINED}. */
+    public static UndeliveredException declined(String reason) {
+        return new UndeliveredException(reason + DECLINED);
+    }
+
+    Outcome outcome() {
+        String message = ErrorMessages.of(this);
+        return message.endsWith(DECLINED)
+                ? Outcome.declined(message.substring(0, message.length() - DECLINED.length()))
+                : Outcome.undelivered(message);
     }
 
     /** Whether an error is this exception, or the report of another instance about one. */

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *
  * @param jobs by their names
  */
-record Declarations(Map<String, Declaration> jobs) {
+public record Declarations(Map<String, Declaration> jobs) {
 
     static final Declarations NONE = new Declarations(Map.of());
 
@@ -31,7 +31,7 @@ record Declarations(Map<String, Declaration> jobs) {
     private static final int VERSION = 1;
 
     /** The schedule of a job, and when an instance last confirmed it. */
-    record Declaration(String schedule, Instant renewed) {
+    public record Declaration(String schedule, Instant renewed) {
 
         /** In either direction, so that a clock that was far ahead does not keep a declaration alive. */
         boolean isWithin(Duration time, Instant now) {
@@ -39,7 +39,7 @@ record Declarations(Map<String, Declaration> jobs) {
         }
     }
 
-    static Declarations decode(byte[] json) {
+    public static Declarations decode(byte[] json) {
         JsonCodec codec = JsonCodec.standard();
         NewerFormatException.checkDocument(
                 "the job '" + DeclaredJobs.REGISTRY + "'", codec.decode(json, Object.class), VERSION);
@@ -51,7 +51,7 @@ record Declarations(Map<String, Declaration> jobs) {
     }
 
     /** Those that a running instance may still have in its code. */
-    Declarations alive(Instant now) {
+    public Declarations alive(Instant now) {
         Map<String, Declaration> alive = new TreeMap<>(jobs);
         alive.values().removeIf(declaration -> !declaration.isWithin(EXPIRY, now));
         return new Declarations(alive);

@@ -73,12 +73,6 @@ public final class DeclaredJobs {
         rounds.dispose();
     }
 
-    /** Whether an instance that runs has declared this job. False if that cannot be found out. */
-    public Mono<Boolean> isDeclared(String name) {
-        return read().map(stored -> stored.alive(time.now()).jobs().containsKey(name))
-                .onErrorReturn(false);
-    }
-
     private Mono<Boolean> failed(Throwable error) {
         if (isFailing || own.isEmpty()) {
             LOG.debug("The declared jobs cannot be updated: {}", ErrorMessages.of(error));

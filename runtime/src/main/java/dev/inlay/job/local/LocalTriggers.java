@@ -1,6 +1,7 @@
 package dev.inlay.job.local;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.schedule.DeclineTimeout;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.Throttle;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,7 @@ final class LocalTriggers {
     private final long maxDelayNanos;
     private final TriggerLog log;
     private final Throttle throttle = new Throttle();
+    private final DeclineTimeout declines = new DeclineTimeout();
     private final Disposable.Swap timer = Disposables.swap();
     private final AtomicBoolean isStorageFailing = new AtomicBoolean();
 
@@ -151,7 +154,14 @@ final class LocalTriggers {
                                 park(entry);
                             }
                         },
-                        error -> ended(entry, Outcome.of(error), begin));
+                        error -> ended(entry, outcome(entry, error), begin));
+    }
+
+    private Outcome outcome(Entry entry, Throwable error) {
+        Object job = Objects.requireNonNullElse(entry.retryOf(), entry.key());
+        synchronized (table) {
+            return declines.apply(job, entry.progress().progress(), Outcome.of(error), time.now());
+        }
     }
 
     private void park(Entry entry) {
@@ -196,7 +206,7 @@ final class LocalTriggers {
             TriggerLog.suspended(TriggerLog.nameOf(entry.key()), fault);
         }
         Mono<Void> recorded;
-        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+        if (!outcome.isAttempt()) {
             log.undelivered(entry.key(), outcome);
             recorded = Mono.empty();
         } else {

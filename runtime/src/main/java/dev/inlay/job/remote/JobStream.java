@@ -118,7 +118,7 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     }
 
     private void failed(Delivery delivery, Outcome outcome) {
-        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+        if (!outcome.isAttempt()) {
             log.undelivered(delivery.key(), outcome);
         } else if (delivery.isLastAttempt()) {
             TriggerLog.usedUp(TriggerLog.nameOf(delivery.key()), outcome);

@@ -147,6 +147,13 @@ class ActorCallTests {
     }
 
     @Test
+    void theHostKnowsTheMethodsOfItsTypes() {
+        assertThat(actors.host().hasMethod("Calculator", "square")).isTrue();
+        assertThat(actors.host().hasMethod("Calculator", "cube")).isFalse();
+        assertThat(actors.host().hasMethod("Other", "square")).isFalse();
+    }
+
+    @Test
     void callsOfOtherLanguagesAreUnderstood() {
         assertThat(actors.call(ACTOR, "square", "7")).isEqualTo("49");
         assertThat(actors.call(ACTOR, "between", "{\"from\":1,\"to\":4}")).isEqualTo("{\"from\":2,\"to\":3}");

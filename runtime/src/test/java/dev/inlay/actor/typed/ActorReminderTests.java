@@ -14,6 +14,7 @@ import dev.inlay.actor.Reminder;
 import dev.inlay.actor.Schedule;
 import dev.inlay.actor.Timer;
 import dev.inlay.app.ReminderData;
+import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
@@ -243,7 +244,8 @@ class ActorReminderTests {
                 .contains("there is no @Reminder method with the name 'ofer' (did you mean offer?)");
         ActorTrigger unknown = new ActorTrigger("gone", ActorTrigger.Kind.REMINDER, JobData.NONE, "", "", "");
         assertThatThrownBy(() -> actors.host().trigger(CART, unknown).block(LocalActors.LIMIT))
-                .hasMessageContaining("there is no @Reminder method with the name 'gone'");
+                .hasMessageContaining("there is no @Reminder method with the name 'gone'")
+                .matches(error -> Outcome.of(error).kind() == Outcome.Kind.DECLINED);
     }
 
     @Test

@@ -40,7 +40,8 @@ public final class PgBouncer implements AutoCloseable {
                 String.join(
                         "\n",
                         "[databases]",
-                        "* = host=127.0.0.1 user=postgres port=" + serverPort,
+                        // With these, its sessions look most like those of a direct connection.
+                        "* = client_encoding=UTF8 datestyle=ISO host=127.0.0.1 user=postgres port=" + serverPort,
                         "[pgbouncer]",
                         "listen_addr = 127.0.0.1",
                         "listen_port = " + port,

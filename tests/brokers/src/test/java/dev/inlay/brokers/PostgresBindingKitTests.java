@@ -15,7 +15,11 @@ import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.testkit.postgres.PostgresPair;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -233,6 +237,29 @@ class PostgresBindingKitTests extends OutputBindingKit {
             assertSessionIsReset(binding);
             assertThat(query(binding, "select $1::int[], $2::json", "[[1], [2]]"))
                     .isEqualTo("[[[1],[2]]]");
+        }
+    }
+
+    @Test
+    void behind_a_pooler_the_other_clients_keep_the_settings_of_the_session(@TempDir Path folder)
+            throws IOException, SQLException {
+        try (PgBouncer pooler = new PgBouncer(servers.primaryPort(), "transaction", 1, folder);
+                Connection other = DriverManager.getConnection(
+                        "jdbc:postgresql://127.0.0.1:" + pooler.port() + "/postgres?user=postgres&prepareThreshold=0");
+                Statement statement = other.createStatement()) {
+            // As the pooler's connect_query would: there is only one session.
+            statement.execute("set search_path = \"$user\", shop; set work_mem = '9MB'; set role clerk");
+            OutputBinding binding = open(manifest().with("connectionString", url(pooler.port()) + "&search_path=own"));
+            String settings =
+                    "select concat_ws(' ', current_setting('search_path'), current_setting('work_mem'), current_user)";
+
+            exec(binding, "set work_mem = '77MB'; reset role");
+
+            assertThat(query(binding, settings, "")).isEqualTo("[[\"own 9MB clerk\"]]");
+            try (ResultSet row = statement.executeQuery(settings)) {
+                assertThat(row.next()).isTrue();
+                assertThat(row.getString(1)).isEqualTo("\"$user\", shop 9MB clerk");
+            }
         }
     }
 

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.job.RawJobClient;
+import dev.inlay.job.internal.Declarations;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.scheduler.Job;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +30,14 @@ class StoredDeclaredJobsTests {
     @CsvSource({"2026-11-02T08:00:59.999Z, true", "2026-11-02T08:01:00Z, false"})
     void aDeclarationHoldsForAMinuteAfterItsRenewal(String now, boolean holds) throws Exception {
         try (LoadedStore store = new LoadedStore(FIXTURE, folder, now)) {
-            DeclaredJobs declared = store.start(store.manifest()).client(DeclaredJobs.class);
+            RawJobClient jobs = store.start(store.manifest()).client(RawJobClient.class);
 
-            assertThat(declared.isDeclared("nightly").block(LIMIT)).isEqualTo(holds);
-            assertThat(declared.isDeclared("hourly").block(LIMIT)).isEqualTo(holds);
+            Set<String> declared = jobs.get(DeclaredJobs.REGISTRY)
+                    .map(registry -> Declarations.decode(registry.data().value()))
+                    .map(stored -> stored.alive(Instant.parse(now)).jobs().keySet())
+                    .block(LIMIT);
+
+            assertThat(declared).isEqualTo(holds ? Set.of("nightly", "hourly") : Set.of());
         }
     }
 

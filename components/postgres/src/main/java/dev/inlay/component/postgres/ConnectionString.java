@@ -21,7 +21,10 @@ final class ConnectionString {
             "postgres(?:ql)?://(?:(?<login>[^/?]*)@)?(?<hosts>[^@/?]*)(?:/(?<database>[^@?]*))?(?:\\?(?<options>.*))?");
     private static final Pattern HOST = Pattern.compile("\\[?(?<host>[^]:]*|[^]]*:[^]]*(?=]))]?(?::(?<port>\\d*))?");
     private static final Pattern PAIR = Pattern.compile(
-            "(?<name>\\w+)\\s*=\\s*(?:'(?<quoted>(?:[^'\\\\]|\\\\.)*)'|(?<plain>(?:[^\\s\\\\']|\\\\.)*))(?:\\s+|$)");
+            "(?<name>\\w+)\\s*=\\s*(?:'(?<quoted>(?:[^'\\\\]|\\\\.)*)'|(?<plain>(?!')(?:[^\\s\\\\]|\\\\.)*))(?:\\s+|$)");
+
+    /** Libraries for URLs write the spaces of {@code options} as a plus. A plus in a value, as in {@code GMT+3}, stays. */
+    private static final Pattern PLUS_AS_SPACE = Pattern.compile("(?<=^-c|\\+-c)\\+|\\+(?=-c|--)");
 
     private ConnectionString() {}
 
@@ -64,7 +67,12 @@ final class ConnectionString {
             if (equals < 1) {
                 throw invalid();
             }
-            put(settings, option.substring(0, equals), option.substring(equals + 1));
+            String name = option.substring(0, equals);
+            String value = option.substring(equals + 1);
+            put(
+                    settings,
+                    name,
+                    name.equals("options") ? PLUS_AS_SPACE.matcher(value).replaceAll("%20") : value);
         }
         return settings;
     }

@@ -37,9 +37,12 @@ final class Database {
     /** For work that has certainly had no effect. */
     private static final int MAX_RETRIES = 2;
 
+    private static final String BEGIN_BEHIND_POOLER = "begin isolation level read committed";
+
     private final Settings settings;
     private final Connector connector;
-    private final String begin;
+    private final String transactionSettings;
+    private final String beginWithSettings;
     private final AtomicReference<ConnectionPool> pool;
     private volatile boolean isClosed;
 
@@ -63,8 +66,8 @@ final class Database {
     Database(Connector connector, Settings settings) {
         this.connector = connector;
         this.settings = settings;
-        this.begin =
-                "begin isolation level read committed; " + ServerSettings.statement(settings.ofTransactions(), true);
+        this.transactionSettings = ServerSettings.statement(settings.ofTransactions(), true);
+        this.beginWithSettings = BEGIN_BEHIND_POOLER + "; " + transactionSettings;
         this.pool = new AtomicReference<>(newPool());
     }
 
@@ -152,15 +155,25 @@ final class Database {
 
     /** Does something in one connection. It is repeated in another one if the server refuses it as read-only. */
     <T> Mono<T> inConnection(Function<Connection, Mono<T>> work) {
-        return run(work, false);
+        return run(work, false, beginWithSettings);
+    }
+
+    /** The same for work that must see the pooler's session as it is, and then executes {@link #transactionSettings} itself. */
+    <T> Mono<T> inUnchangedSession(Function<Connection, Mono<T>> work) {
+        return run(work, false, BEGIN_BEHIND_POOLER);
+    }
+
+    /** The statement that gives a transaction behind a pooler the settings of the connection string. */
+    String transactionSettings() {
+        return transactionSettings;
     }
 
     /** The same in one transaction. */
     <T> Mono<T> inTransaction(Function<Connection, Mono<T>> work) {
-        return run(work, true);
+        return run(work, true, beginWithSettings);
     }
 
-    private <T> Mono<T> run(Function<Connection, Mono<T>> work, boolean isTransaction) {
+    private <T> Mono<T> run(Function<Connection, Mono<T>> work, boolean isTransaction, String beginBehindPooler) {
         return Mono.defer(() -> {
             AtomicReference<ConnectionPool> used = new AtomicReference<>(currentPool());
             AtomicBoolean hasBegun = new AtomicBoolean();
@@ -172,7 +185,7 @@ final class Database {
                     connection -> {
                         hasBegun.set(true);
                         return isTransaction || connector.isPooled()
-                                ? inTransaction(connection, work)
+                                ? inTransaction(connection, connector.isPooled() ? beginBehindPooler : "begin", work)
                                 : work.apply(connection);
                     },
                     Database::release,
@@ -206,8 +219,8 @@ final class Database {
     }
 
     /** Settings of the session would be missing in the next transaction, and would reach the pooler's other clients. */
-    private <T> Mono<T> inTransaction(Connection connection, Function<Connection, Mono<T>> work) {
-        return execute(connection.createStatement(connector.isPooled() ? begin : "begin"))
+    private <T> Mono<T> inTransaction(Connection connection, String begin, Function<Connection, Mono<T>> work) {
+        return execute(connection.createStatement(begin))
                 .then(Mono.defer(() -> work.apply(connection)))
                 .singleOptional()
                 .delayUntil(result -> execute(connection.createStatement("commit")))

@@ -72,14 +72,19 @@ final class PostgresBinding implements OutputBinding {
     /** The database repeats work that a read-only server has refused, but a script may have committed a part before. */
     private <T> Mono<T> once(Function<Connection, Mono<T>> work) {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        return database.inConnection(connection -> {
+        return database.inUnchangedSession(connection -> {
                     Throwable earlier = failure.get();
                     return earlier != null
                             ? Mono.<T>error(earlier)
-                            : SessionReset.after(work.apply(connection), connection, database.isPooled())
-                                    .doOnError(failure::set);
+                            : withReset(work.apply(connection), connection).doOnError(failure::set);
                 })
                 .onErrorMap(DatabaseException.class, PostgresBinding::reported);
+    }
+
+    private <T> Mono<T> withReset(Mono<T> work, Connection connection) {
+        return database.isPooled()
+                ? SessionReset.behindPooler(work, connection, database.transactionSettings())
+                : SessionReset.after(work, connection);
     }
 
     private static Throwable reported(DatabaseException failure) {

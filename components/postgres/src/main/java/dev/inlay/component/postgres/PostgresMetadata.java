@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 
 /**
@@ -32,6 +33,7 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
             "sslRootCert", "sslrootcert");
 
     private static final int MAX_CONNECTIONS = 8;
+    private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(5);
 
     static List<MetadataField> fields() {
         return List.of(
@@ -105,25 +107,38 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
         Map<String, String> ofTransactions = new HashMap<>(ofUser.settable());
         ofTransactions.putAll(own);
         try {
-            int maxConnections = Integer.parseInt(settings.getOrDefault("pool_max_conns", "" + MAX_CONNECTIONS));
-            Duration maxIdleTime = Durations.parse(settings.getOrDefault("pool_max_conn_idle_time", "5m"));
             return new Database(
                     new Connector(hosts(ofUser), own, connectTimeout(), time),
-                    new Database.Settings(
-                            address(),
-                            Math.max(2, metadata.number("maxConns", maxConnections)),
-                            metadata.duration("connectionMaxIdleTime", maxIdleTime),
-                            timeout(),
-                            ofTransactions,
-                            time));
+                    new Database.Settings(address(), maxConnections(), maxIdleTime(), timeout(), ofTransactions, time));
         } catch (IllegalArgumentException e) {
             throw new InvalidComponentException(
                     "the connection to PostgreSQL has an invalid setting: " + e.getMessage());
         }
     }
 
+    /** As in Dapr, a field that is not positive is not set. */
+    int maxConnections() {
+        int field = metadata.number("maxConns", 0);
+        int parameter = Integer.parseInt(settings.getOrDefault("pool_max_conns", "0"));
+        return Math.max(2, field > 0 ? field : parameter > 0 ? parameter : MAX_CONNECTIONS);
+    }
+
+    Duration maxIdleTime() {
+        return Stream.of(
+                        metadata.duration("connectionMaxIdleTime", Duration.ZERO),
+                        Durations.parse(settings.getOrDefault("pool_max_conn_idle_time", "0s")))
+                .filter(time -> time.compareTo(Duration.ZERO) > 0)
+                .findFirst()
+                .orElse(MAX_IDLE_TIME);
+    }
+
     private Duration timeout() {
-        return metadata.duration("timeout", Duration.ofSeconds(20));
+        Duration timeout = metadata.duration("timeout", Duration.ofSeconds(20));
+        if (timeout.compareTo(Duration.ZERO) <= 0) {
+            throw new InvalidComponentException(
+                    "metadata field 'timeout' is " + Durations.format(timeout) + " (expected: a positive duration)");
+        }
+        return timeout;
     }
 
     private Duration connectTimeout() {

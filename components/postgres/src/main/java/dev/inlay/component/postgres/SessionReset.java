@@ -4,6 +4,9 @@ import dev.inlay.binding.BindingException;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.R2dbcException;
 import io.r2dbc.spi.Wrapped;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import reactor.core.publisher.Mono;
 
 /** Keeps what the SQL of one caller does to a session from the next caller. */
@@ -15,17 +18,37 @@ final class SessionReset {
     private static final String BEFORE_COMMIT = "set constraints all immediate; close all; reset session authorization;"
             + " reset role; reset all; unlisten *; select pg_advisory_unlock_all(); discard temp; discard sequences";
 
+    /** The role is last, because it may lack the right to change the others. */
+    private static final String SESSION_SETTINGS = """
+            select name, current_setting(name) from (
+              select name, 0 from pg_settings where source = 'session' and not starts_with(name, 'transaction_')
+              union all values ('session_authorization', 1), ('role', 2)) as settings (name, position)
+            order by position""";
+
     private SessionReset() {}
 
     /**
-     * Does the work, and resets the session. Fails if the work has left a transaction open, which is rolled back.
+     * Does the work in a transaction behind a pooler, whose session another client has after the commit. The session then has its former
+     * settings: those of the pooler's {@code connect_query} are no defaults, so a reset alone would remove them.
      *
-     * @param isPooled whether this is a transaction behind a pooler, whose session another client has after the commit
+     * @param ownSettings a statement that precedes the work
      */
-    static <T> Mono<T> after(Mono<T> work, Connection connection, boolean isPooled) {
-        if (isPooled) {
-            return work.delayUntil(result -> execute(connection, BEFORE_COMMIT));
-        }
+    static <T> Mono<T> behindPooler(Mono<T> work, Connection connection, String ownSettings) {
+        return Mono.defer(() -> Database.rows(
+                        connection.createStatement(SESSION_SETTINGS),
+                        row -> Map.entry(
+                                Objects.requireNonNull(row.get(0, String.class)),
+                                Objects.requireNonNull(row.get(1, String.class)))))
+                .flatMap(found -> {
+                    Map<String, String> former = new LinkedHashMap<>();
+                    found.forEach(setting -> former.put(setting.getKey(), setting.getValue()));
+                    String reset = BEFORE_COMMIT + "; " + ServerSettings.statement(former, false);
+                    return execute(connection, ownSettings).then(work).delayUntil(result -> execute(connection, reset));
+                });
+    }
+
+    /** Does the work, and resets the session. Fails if the work has left a transaction open, which is rolled back. */
+    static <T> Mono<T> after(Mono<T> work, Connection connection) {
         Mono<Void> discard = execute(connection, "discard all");
         // The outcome of the work stands, whatever happens to its connection.
         return work.onErrorResume(error ->

@@ -7,6 +7,7 @@ import dev.inlay.component.InvalidComponentException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionStringTests {
@@ -47,6 +48,23 @@ class ConnectionStringTests {
     void pairs_may_be_quoted_and_have_spaces_around_the_equals_sign() {
         assertThat(ConnectionString.parse(" host=db  port = 5432 password='it\\'s a \\\\ secret' database=orders "))
                 .isEqualTo(Map.of("host", "db", "port", "5432", "password", "it's a \\ secret", "dbname", "orders"));
+    }
+
+    @Test
+    void a_value_without_quotes_may_contain_an_apostrophe() {
+        assertThat(ConnectionString.parse("password=it's host=db")).isEqualTo(Map.of("password", "it's", "host", "db"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-c+search_path%3Dshop, -c search_path=shop",
+        "-c+timezone%3DEtc/GMT+3+-c+jit%3Doff+--work-mem%3D8MB, -c timezone=Etc/GMT+3 -c jit=off --work-mem=8MB",
+        "-c%20timezone%3DEtc/GMT+3, -c timezone=Etc/GMT+3"
+    })
+    void a_plus_between_the_words_of_options_is_a_space(String encoded, String options) {
+        assertThat(ConnectionString.parse("postgres://db?password=a+-c+b&options=" + encoded))
+                .containsEntry("options", options)
+                .containsEntry("password", "a+-c+b");
     }
 
     @ParameterizedTest

@@ -46,6 +46,7 @@ class PostgresBrokerFactoryTests {
         "connectionString, postgres://db?sslrootcert=system&sslmode=require",
         "connectionString, postgres://db?ssl_min_protocol_version=SSLv3",
         "connectionString, postgres://user:100%@db",
+        "timeout, 0",
         "useAzureAD, true",
         "useAWSIAM, true",
     })

@@ -231,6 +231,9 @@ function operations.deleteAll(cursor, prefix) page(named(prefix), cursor, PAGE, 
 
 -- Triggers
 
+-- A replica learns only at its next renewal that it has been expelled. What it delivered until then would be delivered again.
+local function isRegistered() return redis.call('HEXISTS', runs, run) == 1 end
+
 local function claim(range, limit)
   local elements = first(queues, range.from, range.to, limit)
   for _, element in ipairs(elements) do
@@ -246,12 +249,15 @@ end
 -- The result begins with the time of the next one, or ''.
 function operations.claimDue(now, limit)
   add('')
+  if not isRegistered() then return end
   claim(queued(SCHEDULED, now .. END), limit)
   local all = queued(SCHEDULED)
   reply[2] = (first(queues, all.from, all.to, 1)[1] or ''):sub(#SCHEDULED + 2, #SCHEDULED + 17)
 end
 
-function operations.claimParked(target, limit) claim(queued(PARKED .. target), limit) end
+function operations.claimParked(target, limit)
+  if isRegistered() then claim(queued(PARKED .. target), limit) end
+end
 
 function operations.claimed(cursor) page(queued(OWN), cursor, PAGE, describer(0)) end
 
@@ -267,9 +273,9 @@ end
 
 -- The arguments are pairs of key and identity.
 function operations.load(...)
-  local triggers, isDropped = {...}, false
+  local triggers, isDropped, mayDeliver = {...}, false, isRegistered()
   for i = 1, #triggers, 2 do
-    local job = claimed(triggers[i], triggers[i + 1])
+    local job = mayDeliver and claimed(triggers[i], triggers[i + 1])
     add(job and 1 or 0, job and redis.call('HGET', data, job.key) or '')
     isDropped = isDropped or not job
   end

@@ -203,9 +203,13 @@ public final class InMemoryJobs {
                     .toList();
         }
 
+        private boolean isRegistered() {
+            return replicas.values().stream().anyMatch(self::isSameRun);
+        }
+
         private List<Trigger> claim(List<Row> found, int limit) {
             List<Trigger> claimed = new ArrayList<>();
-            found.stream().limit(limit).forEach(row -> {
+            found.stream().limit(isRegistered() ? limit : 0).forEach(row -> {
                 rows.put(row.trigger().key(), row.in(own()));
                 claimed.add(row.trigger());
             });
@@ -221,7 +225,9 @@ public final class InMemoryJobs {
                                 .toList(),
                         limit);
                 List<Row> left = queue(SCHEDULED);
-                return new Claimed(claimed, left.isEmpty() ? null : left.get(0).dueAt());
+                return new Claimed(
+                        claimed,
+                        left.isEmpty() || !isRegistered() ? null : left.get(0).dueAt());
             });
         }
 
@@ -279,6 +285,7 @@ public final class InMemoryJobs {
         public Mono<List<Optional<Any>>> load(List<Trigger> triggers) {
             return call(() -> triggers.stream()
                     .map(trigger -> claimed(trigger)
+                            .filter(row -> isRegistered())
                             .map(row -> Objects.requireNonNullElse(row.data(), Any.getDefaultInstance())))
                     .toList());
         }
@@ -286,7 +293,10 @@ public final class InMemoryJobs {
         @Override
         public Mono<Void> finish(Trigger trigger, @Nullable NextAttempt next) {
             return run(() -> claimed(trigger).ifPresent(row -> {
-                finished.accept(trigger);
+                // With the same progress, the trigger only waits.
+                if (next == null || !next.progress().equals(trigger.progress())) {
+                    finished.accept(trigger);
+                }
                 rows.remove(trigger.key());
                 if (next != null) {
                     rows.put(trigger.key(), new Row(with(trigger, next.progress()), next.at(), SCHEDULED, row.data()));

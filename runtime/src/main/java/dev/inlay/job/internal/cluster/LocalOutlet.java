@@ -13,6 +13,7 @@ import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
 import java.util.List;
 import java.util.Objects;
@@ -69,8 +70,12 @@ final class LocalOutlet implements Outlet {
     }
 
     private Outcome failed(JobKey key, Outcome outcome) {
-        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+        if (!outcome.isAttempt()) {
             log.undelivered(key, outcome);
+        }
+        // A reminder goes to the host of its actor, whichever instance claims it.
+        if (outcome.kind() == Outcome.Kind.DECLINED && !(key.target() instanceof JobTarget.Actor)) {
+            Objects.requireNonNull(connection).yieldToOtherReplicas();
         }
         return outcome;
     }

@@ -2,11 +2,13 @@ package dev.inlay.job.internal.delivery;
 
 import dev.inlay.job.internal.trigger.Trigger;
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * A trigger that is sent to a stream.
  *
  * @param id unique for the stream; the application returns it with the result
  * @param began when the stream was chosen
+ * @param declinedBy the streams that have just declined the trigger
  */
-public record Delivery(long stream, long id, Trigger trigger, Instant began) {}
+public record Delivery(long stream, long id, Trigger trigger, Instant began, Set<Long> declinedBy) {}

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>It waits, or runs on exactly one stream, or has been returned by exactly one {@link Finish} or {@link Park}.
  *   <li>A result is only accepted from the stream that the trigger runs on, and only once.
+ *   <li>A job that a stream declines is offered to each other one once, before it is returned as declined.
  *   <li>If a stream ends, its triggers run again on another one. Without another one they are parked.
  *   <li>At most {@link #MAX_CLAIMED} triggers of a target are here; more are parked until half of them are done. The same
  *       happens if those of all targets have too many bytes. So memory is limited if applications are slow.
@@ -60,6 +61,12 @@ public final class Dispatcher {
         Stream(long id, Subscription subscription) {
             this.id = id;
             this.subscription = subscription;
+        }
+
+        Delivery start(Trigger trigger, Instant now, Set<Long> declinedBy) {
+            Delivery delivery = new Delivery(id, ++lastDelivery, trigger, now, declinedBy);
+            running.put(delivery.id(), delivery);
+            return delivery;
         }
     }
 
@@ -182,6 +189,10 @@ public final class Dispatcher {
 
     /** An application has returned a result. Unknown ones have no effect: the trigger may run elsewhere by now. */
     public List<Effect> finish(long stream, long id, Outcome outcome) {
+        Delivery offered = outcome.kind() == Outcome.Kind.DECLINED ? offerToAnother(stream, id) : null;
+        if (offered != null) {
+            return List.of(new Send(offered));
+        }
         Delivery delivery = remove(stream, id);
         if (delivery == null) {
             return List.of();
@@ -192,6 +203,31 @@ public final class Dispatcher {
         target.throttle.ended(outcome, time.now());
         startWaiting(target, effects);
         return effects;
+    }
+
+    /** Moves a running trigger to a stream that has not declined it; null if there is none. It keeps its place within the limits. */
+    private @Nullable Delivery offerToAnother(long from, long id) {
+        Stream decliner = streams.get(from);
+        Delivery declined = decliner == null ? null : decliner.running.get(id);
+        // Each stream would pass a reminder on to the same host.
+        if (decliner == null
+                || declined == null
+                || declined.trigger().job().getMetadata().getTarget().hasActor()) {
+            return null;
+        }
+        Set<Long> declinedBy = new HashSet<>(declined.declinedBy());
+        declinedBy.add(from);
+        Target target = target(declined.trigger());
+        List<Stream> candidates = target.streams.stream()
+                .filter(stream -> !declinedBy.contains(stream.id))
+                .toList();
+        if (candidates.isEmpty()) {
+            return null;
+        }
+        decliner.running.remove(id);
+        // By the id, so that the instances with the handler share the work.
+        Stream next = candidates.get(Math.floorMod(id, candidates.size()));
+        return next.start(declined.trigger(), time.now(), declinedBy);
     }
 
     /** Time has passed, so throttled triggers may start. Must be called about once a second. */
@@ -312,10 +348,7 @@ public final class Dispatcher {
                 break;
             }
             target.throttle.started(now);
-            Stream stream = target.nextStream();
-            Delivery delivery = new Delivery(stream.id, ++stream.lastDelivery, next, now);
-            stream.running.put(delivery.id(), delivery);
-            effects.add(new Send(delivery));
+            effects.add(new Send(target.nextStream().start(next, now, Set.of())));
         }
         if (target.hasParked && target.queue.size() <= target.resumeSize) {
             target.hasParked = false;

@@ -7,7 +7,9 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,6 +38,7 @@ final class LostClaims {
     final class Transit {
 
         private final Trigger trigger;
+        private volatile boolean wasClaimedAgain;
 
         private Transit(Trigger trigger) {
             this.trigger = trigger;
@@ -43,6 +46,9 @@ final class LostClaims {
 
         void end() {
             inTransit.remove(this);
+            if (wasClaimedAgain) {
+                suspect();
+            }
         }
     }
 
@@ -66,6 +72,28 @@ final class LostClaims {
         Transit transit = new Transit(trigger);
         inTransit.add(transit);
         return transit;
+    }
+
+    /**
+     * Returns the claimed triggers without those that are in transit with the same progress, as after a park. The retry of that write
+     * would take them out of this replica's queue while they run. If there is no retry, a search finds them when the transit has ended.
+     */
+    List<Trigger> withoutTransits(List<Trigger> claimed) {
+        if (claimed.isEmpty() || inTransit.isEmpty()) {
+            return claimed;
+        }
+        Map<Claim, Trigger> settled = new LinkedHashMap<>();
+        claimed.forEach(trigger -> settled.put(Claim.of(trigger), trigger));
+        for (Transit transit : inTransit) {
+            if (settled.remove(Claim.of(transit.trigger)) != null) {
+                transit.wasClaimedAgain = true;
+                // It may have ended on another thread without seeing the mark.
+                if (!inTransit.contains(transit)) {
+                    suspect();
+                }
+            }
+        }
+        return List.copyOf(settled.values());
     }
 
     void suspect() {

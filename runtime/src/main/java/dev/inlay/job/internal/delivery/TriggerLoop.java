@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.delivery;
 
 import com.google.protobuf.Any;
+import dev.inlay.internal.schedule.DeclineTimeout;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,12 @@ public final class TriggerLoop {
     private static final Duration PARKED_CHECK = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+    /** Until each trigger that was declined here has been due again. */
+    private static final Duration YIELD_TIME = TriggerRule.MAX_REDELIVERY_AFTER_DECLINE.multipliedBy(2);
+
+    private static final long MIN_YIELD_MILLIS = 100;
+    private static final long MAX_YIELD_MILLIS = 300;
+
     private final JobStore store;
     private final JobTimes times;
     private final TriggerListener listener;
@@ -58,12 +66,15 @@ public final class TriggerLoop {
     private final Dispatcher dispatcher;
     private final SendBudget budget;
     private final LostClaims lostClaims;
+    private final DeclineTimeout declines = new DeclineTimeout();
     private final Map<Long, Outbox> outboxes = new HashMap<>();
     private final Set<String> parkedTargets = new LinkedHashSet<>();
     private final Disposable.Swap alarm = Disposables.swap();
     private final Disposable.Swap parkedCheck = Disposables.swap();
     private final Sinks.Empty<Void> idle = Sinks.empty();
     private Instant alarmAt = Instant.MAX;
+    private Instant yieldsUntil = Instant.MIN;
+    private boolean hasOtherReplicas;
     private long lastStream;
     private int pendingWrites;
     private boolean isClaiming;
@@ -114,6 +125,14 @@ public final class TriggerLoop {
         /** The application has returned the result of a delivery. Unknown ones are ignored. */
         public void finish(long delivery, Outcome outcome) {
             loop.schedule(() -> apply(dispatcher.finish(id, delivery, outcome)));
+        }
+
+        /**
+         * The application has declined a job, and other instances of it are connected only to other replicas. For a while, this one
+         * claims a little late. Otherwise the replica with the fastest clock would claim the job each time.
+         */
+        public void yieldToOtherReplicas() {
+            loop.schedule(() -> yieldsUntil = time.now().plus(YIELD_TIME));
         }
 
         /** The application accepts other targets from now on. The results of its running triggers still count. */
@@ -225,7 +244,10 @@ public final class TriggerLoop {
 
     /** See {@link Dispatcher#share}. */
     public void share(int replicas, int index) {
-        loop.schedule(() -> apply(dispatcher.share(replicas, index)));
+        loop.schedule(() -> {
+            hasOtherReplicas = replicas > 1;
+            apply(dispatcher.share(replicas, index));
+        });
     }
 
     /** Reads the state of the dispatcher on its thread. */
@@ -274,10 +296,11 @@ public final class TriggerLoop {
         retry(store.load(triggers)).subscribe(data -> loop.schedule(() -> result.accept(data)), this::abandoned);
     }
 
-    private void finish(Delivery delivery, Outcome outcome) {
+    private void finish(Delivery delivery, Outcome reported) {
         Instant now = time.now();
         Trigger trigger = delivery.trigger();
-        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+        Outcome outcome = declines.apply(trigger.key(), trigger.progress(), reported, now);
+        if (!outcome.isAttempt()) {
             listener.undelivered(trigger.target());
         } else {
             listener.finished(
@@ -352,8 +375,16 @@ public final class TriggerLoop {
         }
         alarmAt = at;
         if (!isClaiming) {
-            alarm.update(loop.schedule(this::claimDue, Durations.nanosUntil(time.now(), at), TimeUnit.NANOSECONDS));
+            long nanos = Durations.nanosUntil(time.now(), at.plusMillis(yieldMillis()));
+            alarm.update(loop.schedule(this::claimDue, nanos, TimeUnit.NANOSECONDS));
         }
+    }
+
+    /** With jitter, because each version may decline the jobs of the other one. */
+    private long yieldMillis() {
+        return hasOtherReplicas && time.now().isBefore(yieldsUntil)
+                ? ThreadLocalRandom.current().nextLong(MIN_YIELD_MILLIS, MAX_YIELD_MILLIS)
+                : 0;
     }
 
     private void claimDue() {
@@ -391,7 +422,7 @@ public final class TriggerLoop {
             isFailing = false;
             LOG.info("The database of the scheduler is available again");
         }
-        apply(dispatcher.trigger(claimed.triggers()));
+        apply(dispatcher.trigger(lostClaims.withoutTransits(claimed.triggers())));
         Instant latest = time.now().plus(MAX_SLEEP);
         Instant next = claimed.nextDue();
         continueAt(next == null || next.isAfter(latest) ? latest : next);
@@ -455,7 +486,7 @@ public final class TriggerLoop {
                 .subscribe(
                         triggers -> loop.schedule(() -> {
                             isClaimingParked = false;
-                            apply(dispatcher.trigger(triggers));
+                            apply(dispatcher.trigger(lostClaims.withoutTransits(triggers)));
                             if (triggers.size() == CLAIM_BATCH && dispatcher.accepts(target)) {
                                 parkedTargets.add(target);
                             }

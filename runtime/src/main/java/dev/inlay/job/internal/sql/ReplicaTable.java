@@ -17,6 +17,12 @@ final class ReplicaTable {
     private static final String CLAIMED_BY = "replica:";
     private static final String REPLICA = "id, run, address, renewals";
 
+    /**
+     * A condition for {@link #setSelf}. A replica learns only at its next renewal that it has been expelled. What it delivered until then
+     * would be returned by the others, and delivered again.
+     */
+    static final String IS_REGISTERED = "exists (select 1 from inlay_scheduler_replicas where id = ? and run = ?)";
+
     private volatile Replica self = new Replica("", 0, "", 0);
 
     /** The queue of the jobs that this replica has claimed. */
@@ -79,9 +85,11 @@ final class ReplicaTable {
         return true;
     }
 
-    private void setSelf(Statements.Binder statement) throws SQLException {
-        statement.setKey(1, self.id());
-        statement.setLong(2, self.run());
+    /** Sets the first two parameters. */
+    void setSelf(Statements.Binder statement) throws SQLException {
+        Replica current = self;
+        statement.setKey(1, current.id());
+        statement.setLong(2, current.run());
     }
 
     /** @return the registered replicas */

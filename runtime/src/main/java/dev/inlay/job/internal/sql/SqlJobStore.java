@@ -59,8 +59,8 @@ public class SqlJobStore implements JobStore, AutoCloseable {
     private static final String IN_BATCH = " in (?" + ", ?".repeat(LOAD_BATCH - 1) + ")";
 
     /** Not the data of a job that has replaced the claimed one: they can be much larger than expected. */
-    private static final String LOAD = "select " + JobRows.CLAIMED + " from inlay_jobs where queue = ? and job_key"
-            + IN_BATCH + " and generation" + IN_BATCH;
+    private static final String LOAD = "select " + JobRows.CLAIMED + " from inlay_jobs where "
+            + ReplicaTable.IS_REGISTERED + " and queue = ? and job_key" + IN_BATCH + " and generation" + IN_BATCH;
 
     public static final String IN_RANGE = " where job_key >= ? and job_key < ?";
 
@@ -267,17 +267,19 @@ public class SqlJobStore implements JobStore, AutoCloseable {
     /** @param latest the latest due time; null for any */
     private List<Trigger> claim(Statements database, String queue, @Nullable Instant latest, int limit)
             throws SQLException {
-        String sql = "with due as materialized (select job_key from inlay_jobs where queue = ? and due_at <= ? order by"
-                + " due_at limit ?" + (isPostgres ? " for update skip locked" : "")
+        String sql = "with due as materialized (select job_key from inlay_jobs where " + ReplicaTable.IS_REGISTERED
+                + " and queue = ? and due_at <= ? order by due_at limit ?"
+                + (isPostgres ? " for update skip locked" : "")
                 + ") update inlay_jobs set queue = ? where job_key in (select job_key from due) returning "
                 + JobRows.TRIGGER;
         List<Stream<Trigger>> rows = database.query(
                 sql,
                 statement -> {
-                    statement.setKey(1, queue);
-                    statement.setLong(2, latest == null ? Long.MAX_VALUE : Micros.of(latest));
-                    statement.setInt(3, limit);
-                    statement.setKey(4, replicas.ownQueue());
+                    replicas.setSelf(statement);
+                    statement.setKey(3, queue);
+                    statement.setLong(4, latest == null ? Long.MAX_VALUE : Micros.of(latest));
+                    statement.setInt(5, limit);
+                    statement.setKey(6, replicas.ownQueue());
                 },
                 JobRows.ifReadable(JobRows::trigger));
         return rows.stream()
@@ -322,11 +324,12 @@ public class SqlJobStore implements JobStore, AutoCloseable {
     private List<JobRows.Claimed> claimed(Statements database, List<Trigger> triggers) throws SQLException {
         // The statement is always the same, so that it is only compiled once. Repeated keys change nothing.
         Statements.Parameters keys = statement -> {
-            statement.setKey(1, replicas.ownQueue());
+            replicas.setSelf(statement);
+            statement.setKey(3, replicas.ownQueue());
             for (int i = 0; i < LOAD_BATCH; i++) {
                 Trigger trigger = triggers.get(Math.min(i, triggers.size() - 1));
-                statement.setKey(i + 2, trigger.key());
-                statement.setLong(i + 2 + LOAD_BATCH, trigger.generation());
+                statement.setKey(i + 4, trigger.key());
+                statement.setLong(i + 4 + LOAD_BATCH, trigger.generation());
             }
         };
         return database.query(LOAD, keys, JobRows.ifReadable(JobRows::claimed)).stream()

@@ -15,7 +15,8 @@ import reactor.core.publisher.Mono;
  * The jobs, in a database that several replicas can share.
  *
  * <p>A due job is claimed by one replica, which triggers it and then records what follows. If the replica disappears, the
- * others expel it, which returns its triggers. From then on nothing that it writes about them has an effect.
+ * others expel it, which returns its triggers. From then on nothing that it writes about them has an effect, and until it joins
+ * again it claims no trigger and loads the data of none.
  *
  * <p>Each job is in one queue: scheduled (by the time of its next attempt), claimed by the run of a replica, parked for its target, or
  * failed. What an operation does to one job is atomic. One on any number of jobs, as a list or the return of triggers, may work in pages:

@@ -21,6 +21,9 @@ public final class ExtraFields {
     private static final int LAST_ATTEMPT = 1002;
     private static final int RETRY = 1003;
 
+    /** Is sent with {@link #UNDELIVERED}, so that a scheduler of an earlier release lets the trigger wait, too. */
+    private static final int DECLINED = 1004;
+
     private static final Field TRUE = Field.newBuilder().addVarint(1).build();
     private static final UnknownFieldSet IS_LAST_ATTEMPT =
             UnknownFieldSet.newBuilder().addField(LAST_ATTEMPT, TRUE).build();
@@ -36,8 +39,11 @@ public final class ExtraFields {
             return result.setStatus(WatchJobsRequestResultStatus.SUCCESS).build();
         }
         UnknownFieldSet.Builder fields = reason(outcome.reason()).toBuilder();
-        if (outcome.kind() == Outcome.Kind.UNDELIVERED) {
+        if (!outcome.isAttempt()) {
             fields.addField(UNDELIVERED, TRUE);
+        }
+        if (outcome.kind() == Outcome.Kind.DECLINED) {
+            fields.addField(DECLINED, TRUE);
         }
         return result.setStatus(WatchJobsRequestResultStatus.FAILED)
                 .setUnknownFields(fields.build())
@@ -47,6 +53,9 @@ public final class ExtraFields {
     public static Outcome outcome(WatchJobsRequestResult result) {
         if (result.getStatus() == WatchJobsRequestResultStatus.SUCCESS) {
             return Outcome.SUCCEEDED;
+        }
+        if (result.getUnknownFields().hasField(DECLINED)) {
+            return Outcome.declined(reasonOf(result));
         }
         return result.getUnknownFields().hasField(UNDELIVERED)
                 ? Outcome.undelivered(reasonOf(result))

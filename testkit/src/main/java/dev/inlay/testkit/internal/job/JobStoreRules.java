@@ -218,15 +218,32 @@ public abstract class JobStoreRules {
     }
 
     @Test
-    void returnsWhatAReplicaClaimsAfterItWasExpelled() throws Exception {
+    void anExpelledReplicaClaimsNothing() throws Exception {
+        Trigger parked = app("parked", NOW);
+        get(store.create(parked, true, null, true));
+        run(store.park(parked));
+        stored("order", NOW);
+        JobStore other = connect();
+        get(other.join("scheduler-1", "host-1:50006"));
+
+        run(other.expel(get(other.renew()).get(0)));
+
+        assertThat(claim(store, 10)).isEmpty();
+        assertThat(get(store.claimParked(parked.target(), 10))).isEmpty();
+        assertThat(claim(other, 10)).containsExactly("order");
+    }
+
+    @Test
+    void aDueJobThatAnExpelledReplicaCreatesIsLeftToTheOthers() throws Exception {
         JobStore other = connect();
         get(other.join("scheduler-1", "host-1:50006"));
         run(other.expel(get(other.renew()).get(0)));
-        stored("order", NOW);
-        assertThat(claim(store, 10)).containsExactly("order");
+        Trigger due = app("order", NOW);
 
+        get(store.create(due, true, DATA, true));
+
+        assertThat(get(store.load(List.of(due)))).containsExactly(Optional.empty());
         get(other.renew());
-
         assertThat(claim(other, 10)).containsExactly("order");
     }
 

@@ -196,6 +196,23 @@ public abstract class SchedulerContract {
     }
 
     @Test
+    void aDeclinedTriggerWaitsForAnHourAndThenFails() {
+        response = Mono.error(UndeliveredException.declined("no method"));
+        deliver();
+        schedule(once(REPORT, DROP));
+        until(() -> triggersOf(REPORT) > 2);
+        assertThat(failed()).isEmpty();
+
+        clock.skipped = clock.skipped.plus(Duration.ofHours(1));
+        until(() -> !failed().isEmpty());
+
+        assertThat(failed())
+                .singleElement()
+                .returns(1, FailedTrigger::attempts)
+                .returns("no method", FailedTrigger::reason);
+    }
+
+    @Test
     void aTriggerWhoseAttemptsAreUsedUpIsKeptAcrossARestart() {
         Instant before = time.now();
         FailedTrigger trigger = fail(once(EXPIRE, TWO_RETRIES));

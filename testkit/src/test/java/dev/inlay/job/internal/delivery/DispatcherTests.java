@@ -111,6 +111,32 @@ class DispatcherTests {
     }
 
     @Test
+    void offersADeclinedJobToEachOtherStreamOnce() {
+        Outcome declined = Outcome.declined("no handler");
+        dispatcher.connect(1, accepts(SHOP));
+        dispatcher.connect(2, accepts(SHOP));
+        dispatcher.connect(3, accepts(SHOP));
+        trigger(job("a"));
+
+        assertThat(describe(dispatcher.finish(1, 1, declined))).containsExactly("a>3");
+        assertThat(describe(dispatcher.finish(1, 1, declined))).isEmpty();
+        assertThat(describe(dispatcher.finish(3, 1, declined))).containsExactly("a>2");
+        assertThat(dispatcher.claimed()).isEqualTo(1);
+        assertThat(describe(dispatcher.finish(2, 1, declined))).containsExactly("a failed");
+        assertThat(dispatcher.claimed()).isZero();
+    }
+
+    @Test
+    void offersADeclinedReminderToNoOtherStream() {
+        dispatcher.connect(1, accepts(CART));
+        dispatcher.connect(2, accepts(CART));
+        trigger(reminder("a", ""));
+
+        assertThat(describe(dispatcher.finish(1, 1, Outcome.declined("no handler"))))
+                .containsExactly("a failed");
+    }
+
+    @Test
     void sendsTheTriggersOfAClosedStreamToAnotherOne() {
         dispatcher.connect(1, accepts(SHOP));
         trigger(job("a"), job("b"), job("c"));

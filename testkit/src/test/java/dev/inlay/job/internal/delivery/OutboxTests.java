@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class OutboxTests {
             for (String name : names) {
                 Trigger plain = TestJobs.trigger(name, TestJobs.ofApp("shop"), Instant.EPOCH);
                 Trigger trigger = new Trigger(plain.key(), 1, plain.target(), plain.progress(), plain.job(), dataBytes);
-                outbox.add(new Delivery(1, 1, trigger, Instant.EPOCH));
+                outbox.add(new Delivery(1, 1, trigger, Instant.EPOCH, Set.of()));
             }
             outbox.flush();
         }

@@ -1,11 +1,14 @@
 package dev.inlay.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.actor.ActorClient;
 import dev.inlay.actor.RawActorClient;
+import dev.inlay.error.ActorError;
+import dev.inlay.error.InlayException;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.lock.LockClient;
@@ -22,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -89,10 +93,12 @@ class PostgresClusterTests {
     }
 
     private static List<Visit> visitAll(InlayRuntime caller) {
+        return visitAll(caller.client(ActorClient.class));
+    }
+
+    private static List<Visit> visitAll(ActorClient actors) {
         return CUSTOMERS.stream()
-                .map(id -> caller.client(ActorClient.class)
-                        .proxy(Customer.class, id)
-                        .visit())
+                .map(id -> actors.proxy(Customer.class, id).visit())
                 .toList();
     }
 
@@ -149,5 +155,35 @@ class PostgresClusterTests {
         assertThat(visitAll(worker)).containsOnly(new Visit("b", 3));
         assertThat(ShopApplication.CALLS).containsExactlyInAnyOrder("event tea", "job", "reminder ann");
         assertThat(home).as("has no local files").isEmptyDirectory();
+    }
+
+    @Test
+    void applicationsWithAnActorTypeOfTheSameNameKeepTheirOwnActors() {
+        InlayRuntime shop = start(ShopApplication.class, "shop", "a").getBean(InlayRuntime.class);
+        ConfigurableApplicationContext other = start(ShopApplication.class, "wholesale", "b");
+        InlayRuntime wholesale = other.getBean(InlayRuntime.class);
+        InlayRuntime worker = start(Worker.class, "worker", "c").getBean(InlayRuntime.class);
+        await().atMost(LIMIT).until(() -> Stream.of(shop, wholesale, worker)
+                .allMatch(each -> each.client(RawActorClient.class).members().size() == 2));
+        ActorClient ofWorker = worker.client(ActorClient.class);
+
+        assertThat(visitAll(shop)).containsOnly(new Visit("a", 1));
+        assertThat(visitAll(wholesale)).containsOnly(new Visit("b", 1));
+        assertThat(visitAll(shop.client(ActorClient.class).ofApplication("wholesale")))
+                .containsOnly(new Visit("b", 2));
+        assertThat(visitAll(ofWorker.ofApplication("shop"))).containsOnly(new Visit("a", 2));
+        assertThatThrownBy(() -> visitAll(worker))
+                .isInstanceOfSatisfying(
+                        InlayException.class, error -> assertThat(error.code()).isEqualTo(ActorError.TYPE_AMBIGUOUS))
+                .hasMessageContaining("'Customer' is hosted by several applications: shop, wholesale");
+        assertThat(worker.client(RawActorClient.class).members().values()).containsOnly(Set.of("Customer"));
+
+        other.close();
+        await().atMost(LIMIT)
+                .until(() -> worker.client(RawActorClient.class).members().size() == 1);
+        assertThat(visitAll(shop)).containsOnly(new Visit("a", 3));
+        assertThat(visitAll(worker)).containsOnly(new Visit("a", 4));
+        assertThatThrownBy(() -> visitAll(ofWorker.ofApplication("wholesale")))
+                .hasMessageContaining("in the application 'wholesale'");
     }
 }

@@ -1,0 +1,31 @@
+package dev.inlay.component.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.component.ComponentMetadata;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PostgresMetadataTests {
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0, '', 8, PT5M",
+        "0, 0, pool_max_conns=3 pool_max_conn_idle_time=1m, 3, PT1M",
+        "5, 30s, pool_max_conns=3 pool_max_conn_idle_time=1m, 5, PT30S"
+    })
+    void aLimitOfZeroIsNotSet(
+            String maxConns, String idleTime, String parameters, int connections, Duration maxIdleTime) {
+        PostgresMetadata metadata = PostgresMetadata.of(ComponentMetadata.of(
+                PostgresMetadata.fields(),
+                Map.of(
+                        "connectionString", "host=db " + parameters,
+                        "maxConns", maxConns,
+                        "connectionMaxIdleTime", idleTime)));
+
+        assertThat(metadata.maxConnections()).isEqualTo(connections);
+        assertThat(metadata.maxIdleTime()).isEqualTo(maxIdleTime);
+    }
+}

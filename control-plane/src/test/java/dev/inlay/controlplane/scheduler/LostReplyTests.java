@@ -1,0 +1,88 @@
+package dev.inlay.controlplane.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Any;
+import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.Outlet;
+import dev.inlay.job.internal.delivery.Subscription;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobTimes;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.testkit.internal.job.TestJobs;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+/** The database returns a trigger to a queue, but its reply is lost or late. The replica claims the trigger again meanwhile. */
+class LostReplyTests implements Outlet {
+
+    private static final Trigger ORDER = TestJobs.trigger("order", TestJobs.ofApp("shop"), Instant.EPOCH);
+    private static final Subscription SHOP = new Subscription(Set.of(ORDER.target()), List.of());
+    private static final UnaryOperator<Mono<?>> INTACT = call -> call;
+
+    private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+    private final Queue<UnaryOperator<Mono<?>>> nextCalls = new ArrayDeque<>();
+    private final JobStore store = new InMemoryJobs()
+            .connect(call -> Mono.defer(
+                    () -> nextCalls.isEmpty() ? call : nextCalls.remove().apply(call)));
+    private final TriggerLoop triggers = new TriggerLoop(
+            store,
+            new JobTimes(ZoneOffset.UTC),
+            SimulatedCluster.NO_METRICS,
+            1 << 20,
+            1 << 20,
+            clock,
+            TimeSource.of(clock));
+    private final List<Delivery> deliveries = new ArrayList<>();
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public void send(Delivery delivery, Any data) {
+        deliveries.add(delivery);
+    }
+
+    @Override
+    public void close() {}
+
+    private void assertDeliveredOnceAfter(UnaryOperator<Mono<?>> park) {
+        store.join("scheduler-0", "host:1").block();
+        triggers.start();
+        nextCalls.addAll(List.of(INTACT, park));
+        triggers.create(ORDER, null, true).block();
+
+        TriggerLoop.Connection app = triggers.connect(SHOP, this);
+        clock.advanceTimeBy(Duration.ofSeconds(10));
+
+        assertThat(deliveries).hasSize(1);
+        app.finish(deliveries.get(0).id(), Outcome.SUCCEEDED);
+        assertThat(store.get(ORDER.key()).blockOptional()).isEmpty();
+    }
+
+    @Test
+    void theRetryOfAParkDoesNotRepeatTheTrigger() {
+        assertDeliveredOnceAfter(park -> park.then(Mono.error(InMemoryJobs::lostReply)));
+    }
+
+    @Test
+    void aTriggerThatIsClaimedBeforeTheReplyToItsParkIsDelivered() {
+        assertDeliveredOnceAfter(park -> park.delayElement(Duration.ofMillis(500), clock));
+    }
+}

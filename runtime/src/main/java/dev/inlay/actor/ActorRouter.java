@@ -401,10 +401,6 @@ final class ActorRouter implements IncomingActorCalls {
                                         turn -> turn.actor()
                                                 .host()
                                                 .trigger(actor, trigger.withHeaders(turn.addTo(traced))))))
-                .onErrorMap(
-                        error -> error instanceof ActorMethodNotFoundException
-                                && trigger.kind() == ActorTrigger.Kind.REMINDER,
-                        missing -> UndeliveredException.declined(ErrorMessages.of(missing)))
                 // Unlike a call, it may be delivered twice.
                 .onErrorMap(ActiveActors.CancelledException.class, cancelled -> new ActorMovedException());
     }

@@ -32,6 +32,14 @@ public interface AppChannel {
         return null;
     }
 
+    /**
+     * Whether the application reports that one of its routes has handled a request, if the runtime asks for that. Otherwise status 404
+     * may come from a route, or mean that there is none.
+     */
+    default boolean reportsRoutes() {
+        return false;
+    }
+
     /** Converts headers whose values are text, unlike those that are passed on from another request, for {@link #invoke}. */
     default MessageHeaders encode(MessageHeaders text) {
         return text;

@@ -2,10 +2,14 @@ package dev.inlay.job;
 
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.JobCallbacks;
+import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.app.internal.Unreachable;
 import dev.inlay.block.BlockContext;
+import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobHandler;
@@ -33,8 +37,11 @@ record JobDelivery(BlockContext context, HandlerTable handlers) implements JobHa
 
         private static final long serialVersionUID = 1;
 
+        private final int status;
+
         RejectedJobException(int status) {
             super("the application has responded with status " + status, null, false, false);
+            this.status = status;
         }
     }
 
@@ -46,11 +53,16 @@ record JobDelivery(BlockContext context, HandlerTable handlers) implements JobHa
                         JobBlock.TRIGGER, "scheduler", OPERATION, MessageHeaders.empty(), trace -> deliver(job, trace));
         return TriggerLog.warnIfStuck(job.key(), delivery, context.time())
                 .then()
+                .onErrorResume(
+                        error -> error instanceof RejectedJobException rejected && rejected.status == NOT_FOUND,
+                        error -> notFound(name))
                 .doOnError(
                         RejectedJobException.class,
                         error -> LOG.error("failed to invoke schedule app job: {}: {}", name, error.getMessage()))
                 .doOnError(
-                        error -> !(error instanceof RejectedJobException || error instanceof UndeliveredException),
+                        error -> !(error instanceof RejectedJobException
+                                || error instanceof UndeliveredException
+                                || error instanceof JobNotFoundException),
                         error -> LOG.error("failed to invoke schedule app job: {}", name, error));
     }
 
@@ -66,21 +78,45 @@ record JobDelivery(BlockContext context, HandlerTable handlers) implements JobHa
         if (application == null) {
             return Mono.error(noHandler(job, "the application has no method for this job"));
         }
-        return JobCallbacks.deliver(application, context.app().appId(), job, trace)
+        AppChannel routed =
+                application.reportsRoutes() ? request -> invokeRoute(application, request, job) : application;
+        return JobCallbacks.deliver(routed, context.app().appId(), job, trace)
                 .onErrorMap(Unreachable::ofTrigger)
-                .flatMap(status -> status >= 200 && status < 300 ? Mono.just(true) : Mono.error(rejected(job, status)));
+                .flatMap(status ->
+                        status >= 200 && status < 300 ? Mono.just(true) : Mono.error(new RejectedJobException(status)));
     }
 
-    private static RuntimeException rejected(DueJob job, int status) {
-        return status == NOT_FOUND
-                ? noHandler(job, "the application has responded with status " + status)
-                : new RejectedJobException(status);
+    /** Declines the job if no route has matched. */
+    private static Mono<InvokeResponse> invokeRoute(AppChannel application, InvokeRequest request, DueJob job) {
+        return application
+                .invoke(request.withHeader(RouteHeader.NAME, RouteHeader.VALUE))
+                .flatMap(response -> {
+                    if (response.status() != NOT_FOUND || response.headers().contains(RouteHeader.NAME)) {
+                        return Mono.just(response);
+                    }
+                    response.body().release();
+                    return Mono.error(noHandler(job, "the application has no method or route for this job"));
+                });
+    }
+
+    /** Status 404 ends a trigger, as in Dapr. Unless it is known to come from a route, the other instances get the job first. */
+    private Mono<Void> notFound(String name) {
+        AppChannel application = context.application().get();
+        boolean hasRoute = application != null && application.reportsRoutes();
+        LOG.error(
+                "non-retriable error returned from app while processing triggered job {}. status code returned: {}{}",
+                name,
+                NOT_FOUND,
+                hasRoute ? "" : cure(name));
+        return hasRoute ? Mono.empty() : Mono.error(new JobNotFoundException());
     }
 
     /** During a rolling deployment, an instance of the other version may have one. */
     private static UndeliveredException noHandler(DueJob job, String reason) {
-        String name = job.key().name();
-        return UndeliveredException.declined(
-                reason + " (cure: a method with @Job(\"" + name + "\"), or a handler for POST /job/" + name + ")");
+        return UndeliveredException.declined(reason + cure(job.key().name()));
+    }
+
+    private static String cure(String name) {
+        return " (cure: a method with @Job(\"" + name + "\"), or a handler for POST /job/" + name + ")";
     }
 }

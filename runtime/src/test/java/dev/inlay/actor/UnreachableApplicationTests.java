@@ -208,14 +208,14 @@ class UnreachableApplicationTests implements AppChannel {
         advanceUntil(() -> failed() == 1);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"job", "reminder"})
-    void aMissingHandlerIsNoAttempt(String kind) {
+    @Test
+    void status404ForAReminderIsAnAttempt() {
         start();
         application = request -> respond(404, "");
-        schedule(kind);
+        schedule("reminder");
 
-        assertDeliveredAfterTheOutage();
+        advanceUntil(() -> failed() == 1);
+        assertThat(calls).hasValue(1);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.AppHealth;
+import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.component.LogLines;
 import dev.inlay.error.ErrorCode.GrpcStatus;
@@ -19,6 +20,7 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -44,6 +48,8 @@ class JobBlockTests implements AppChannel {
     private final JobClient jobs = runtime.client(JobClient.class);
     private final List<String> requests = new ArrayList<>();
     private int status = 200;
+    private boolean reportsRoutes;
+    private MessageHeaders responseHeaders = MessageHeaders.empty();
 
     private InlayRuntime runtime(ServiceAddresses scheduler) {
         return InlayRuntimes.builder(RuntimeOptions.of("orders").withHostAddress("127.0.0.1"))
@@ -66,8 +72,13 @@ class JobBlockTests implements AppChannel {
         return request.body().toBytes(1000).map(body -> {
             requests.add(request.verb() + " " + request.pathAndQuery() + " " + request.contentType() + " "
                     + new String(body, StandardCharsets.UTF_8));
-            return new InvokeResponse(status, MessageHeaders.empty(), MessageBody.empty());
+            return new InvokeResponse(status, responseHeaders, MessageBody.empty());
         });
+    }
+
+    @Override
+    public boolean reportsRoutes() {
+        return reportsRoutes;
     }
 
     private void startApplication() {
@@ -95,8 +106,25 @@ class JobBlockTests implements AppChannel {
                         "POST /job/tick application/json ", "POST /job/tick application/json ");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void status404EndsATriggerUnlessItsRouteIsKnownToBeMissing(boolean isFromRoute) {
+        reportsRoutes = isFromRoute;
+        responseHeaders = isFromRoute ? MessageHeaders.of(RouteHeader.NAME, RouteHeader.VALUE) : MessageHeaders.empty();
+        status = 404;
+        startApplication();
+        jobs.schedule("gone", JobOptions.after(Duration.ofSeconds(1))).block();
+
+        advance(Duration.ofHours(2));
+
+        assertThat(requests).hasSize(1);
+        assertThat(jobs.blocking().get("gone")).isNull();
+        assertThat(runtime.client(FailedTriggers.class).list(1).block()).returns(0, FailedTriggers.Page::total);
+    }
+
     @Test
     void aJobWithoutAHandlerWaitsForOneAndUsesUpNoAttempts() {
+        reportsRoutes = true;
         startApplication();
         status = 404;
         jobs.schedule("added", JobOptions.after(Duration.ofSeconds(1))).block();
@@ -112,6 +140,7 @@ class JobBlockTests implements AppChannel {
 
     @Test
     void aJobThatFindsNoHandlerWithinAnHourFails() {
+        reportsRoutes = true;
         startApplication();
         status = 404;
         jobs.schedule("unknown", JobOptions.after(Duration.ofSeconds(1))).block();
@@ -123,7 +152,8 @@ class JobBlockTests implements AppChannel {
                     .singleElement()
                     .asString()
                     .startsWith("Job 'unknown' has failed in its last attempt")
-                    .endsWith("status 404 (cure: a method with @Job(\"unknown\"), or a handler for POST /job/unknown)");
+                    .endsWith(
+                            "no method or route for this job (cure: a method with @Job(\"unknown\"), or a handler for POST /job/unknown)");
         }
         assertThat(jobs.blocking().get("unknown")).isNull();
     }

@@ -97,7 +97,7 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
                 .filter(limit -> limit.hasActor() && limit.getMaxConcurrent() > 0)
                 .map(limit -> limit(initial.getNamespace(), limit))
                 .toList();
-        return new Subscription(targets, limits);
+        return new Subscription(targets, limits, ExtraFields.instanceOf(request));
     }
 
     private static Limit limit(String namespace, ConcurrencyLimit limit) {

@@ -10,6 +10,7 @@ import dev.inlay.error.ErrorMessages;
 public record Outcome(Kind kind, String reason) {
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
+    public static final Outcome NOT_FOUND = new Outcome(Kind.NOT_FOUND, "");
 
     private static final int MAX_REASON = 300;
 
@@ -21,7 +22,13 @@ public record Outcome(Kind kind, String reason) {
         /** The application has not received the trigger. That is no attempt. */
         UNDELIVERED,
         /** The instance has no handler for the trigger, but one of another version may. That is no attempt. */
-        DECLINED
+        DECLINED,
+
+        /**
+         * The application has answered a job with status 404, either on purpose or because it has no handler. The job is offered to each
+         * other instance once, and then counts as delivered.
+         */
+        NOT_FOUND
     }
 
     public Outcome {
@@ -47,6 +54,9 @@ public record Outcome(Kind kind, String reason) {
 
     /** The outcome of a handler that has failed. */
     public static Outcome of(Throwable error) {
+        if (error instanceof JobNotFoundException) {
+            return NOT_FOUND;
+        }
         return error instanceof UndeliveredException undelivered
                 ? undelivered.outcome()
                 : failed(ErrorMessages.of(error));
@@ -54,6 +64,16 @@ public record Outcome(Kind kind, String reason) {
 
     /** Whether it counts as an attempt. Otherwise the trigger waits, and its progress stays the same. */
     public boolean isAttempt() {
-        return kind == Kind.SUCCEEDED || kind == Kind.FAILED;
+        return isDelivered() || kind == Kind.FAILED;
+    }
+
+    /** Whether the trigger is done, without a retry. */
+    public boolean isDelivered() {
+        return kind == Kind.SUCCEEDED || kind == Kind.NOT_FOUND;
+    }
+
+    /** Whether an instance of another version may have a handler that this one lacks. */
+    public boolean mayLackHandler() {
+        return kind == Kind.DECLINED || kind == Kind.NOT_FOUND;
     }
 }

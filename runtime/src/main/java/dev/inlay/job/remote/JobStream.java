@@ -120,7 +120,7 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     private void failed(Delivery delivery, Outcome outcome) {
         if (!outcome.isAttempt()) {
             log.undelivered(delivery.key(), outcome);
-        } else if (delivery.isLastAttempt()) {
+        } else if (delivery.isLastAttempt() && !outcome.isDelivered()) {
             TriggerLog.usedUp(TriggerLog.nameOf(delivery.key()), outcome);
         }
         ended(delivery, outcome);

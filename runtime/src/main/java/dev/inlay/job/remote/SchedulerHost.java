@@ -1,6 +1,7 @@
 package dev.inlay.job.remote;
 
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.peer.GoStatus;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.scheduler.JobHandlers;
@@ -9,6 +10,7 @@ import dev.inlay.time.TimeSource;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ final class SchedulerHost {
     private final JobHandlers handlers;
     private final TriggerLog log;
     private final TimeSource time;
+    private final long instance = ThreadLocalRandom.current().nextLong();
     private final Disposable.Swap streams = Disposables.swap();
     private final AtomicBoolean isFailing = new AtomicBoolean();
 
@@ -73,7 +76,7 @@ final class SchedulerHost {
                 channel.resetConnectBackoff();
                 return JobStream.open(
                         channel,
-                        initial,
+                        ExtraFields.withInstance(initial, instance),
                         handlers,
                         log,
                         STREAM_BYTES,

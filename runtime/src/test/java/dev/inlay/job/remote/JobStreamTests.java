@@ -6,9 +6,12 @@ import ch.qos.logback.classic.Level;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.component.LogLines;
+import dev.inlay.internal.schedule.JobNotFoundException;
+import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
 import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.time.TimeSource;
@@ -35,10 +38,11 @@ class JobStreamTests {
                 .build();
 
         private @Nullable Listener<WatchJobsResponse> stream;
+        private final List<WatchJobsRequest> sent = new ArrayList<>();
         private int requested;
 
         void sendRequested() {
-            for (int sent = 0; requested > 0 && sent < 100; sent++) {
+            for (int i = 0; requested > 0 && i < 100; i++) {
                 requested--;
                 Objects.requireNonNull(stream).onMessage(JOB);
             }
@@ -61,7 +65,9 @@ class JobStreamTests {
         public void halfClose() {}
 
         @Override
-        public void sendMessage(WatchJobsRequest message) {}
+        public void sendMessage(WatchJobsRequest message) {
+            sent.add(message);
+        }
     }
 
     private final Backlog backlog = new Backlog();
@@ -111,6 +117,19 @@ class JobStreamTests {
         deliveries.get(1).tryEmitError(new IllegalStateException("no"));
         backlog.sendRequested();
         assertThat(deliveries).hasSize(5);
+    }
+
+    @Test
+    void status404IsASuccessForSchedulersThatDoNotOfferTheJobToOthers() {
+        open();
+        backlog.sendRequested();
+
+        deliveries.get(0).tryEmitError(new JobNotFoundException());
+
+        assertThat(backlog.sent).last().extracting(WatchJobsRequest::getResult).satisfies(result -> {
+            assertThat(result.getStatus()).isEqualTo(WatchJobsRequestResultStatus.SUCCESS);
+            assertThat(ExtraFields.outcome(result)).isEqualTo(Outcome.NOT_FOUND);
+        });
     }
 
     @Test

@@ -2,11 +2,14 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
+import dev.inlay.spring.internal.web.RouteHeaderFilter;
+import dev.inlay.spring.internal.web.RouteHeaderInterceptor;
 import dev.inlay.spring.serving.ApplicationWebServer;
 import dev.inlay.spring.serving.HandlerAppChannel;
 import dev.inlay.spring.serving.LoopbackAppChannel;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -14,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the {@link AppChannel} that passes calls from other applications to
@@ -43,6 +47,12 @@ public class InlayServingAutoConfiguration {
         AppChannel inlayAppChannel(HttpHandler handler) {
             return new HandlerAppChannel(handler);
         }
+
+        @Bean
+        @ConditionalOnMissingBean
+        RouteHeaderFilter inlayRouteHeaderFilter() {
+            return new RouteHeaderFilter();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -53,6 +63,18 @@ public class InlayServingAutoConfiguration {
         @ConditionalOnMissingBean
         AppChannel inlayAppChannel(ApplicationWebServer server) {
             return new LoopbackAppChannel(server);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = Type.SERVLET)
+    @ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
+    static class MvcConfiguration {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "inlayRouteHeaderInterceptor")
+        MappedInterceptor inlayRouteHeaderInterceptor() {
+            return new MappedInterceptor(null, new RouteHeaderInterceptor());
         }
     }
 }

@@ -73,6 +73,11 @@ public final class HandlerAppChannel implements AppChannel {
         });
     }
 
+    @Override
+    public boolean reportsRoutes() {
+        return true;
+    }
+
     /** Replaces the response to an incomplete body by the reason why the body is incomplete. */
     private static Mono<InvokeResponse> failIfRequestBodyFailed(HandlerRequest request, InvokeResponse response) {
         Throwable failure = request.bodyFailure();

@@ -2,6 +2,7 @@ package dev.inlay.spring.serving;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
+import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
@@ -30,7 +31,21 @@ public final class HiddenPaths {
 
     /** Returns a channel that passes all requests to the application except those to the hidden paths. */
     public AppChannel hideFrom(AppChannel application) {
-        return request -> Mono.defer(() -> {
+        return new AppChannel() {
+            @Override
+            public Mono<InvokeResponse> invoke(InvokeRequest request) {
+                return invokeUnlessHidden(application, request);
+            }
+
+            @Override
+            public boolean reportsRoutes() {
+                return application.reportsRoutes();
+            }
+        };
+    }
+
+    private Mono<InvokeResponse> invokeUnlessHidden(AppChannel application, InvokeRequest request) {
+        return Mono.defer(() -> {
             if (request.path().interpretations().stream().noneMatch(this::isHidden)) {
                 return application.invoke(request);
             }

@@ -6,12 +6,16 @@ import dev.inlay.app.HttpAppChannel;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import java.net.URI;
+import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Passes requests to a servlet application through a connection to its own web server. */
 @InternalApi
 public final class LoopbackAppChannel implements AppChannel {
+
+    private static final boolean HAS_SPRING_MVC = ClassUtils.isPresent(
+            "org.springframework.web.servlet.DispatcherServlet", LoopbackAppChannel.class.getClassLoader());
 
     private final HttpAppChannel http = new HttpAppChannel(this::address);
     private final ApplicationWebServer server;
@@ -29,6 +33,11 @@ public final class LoopbackAppChannel implements AppChannel {
             return BlockingInitRequest.send(address, request).switchIfEmpty(Mono.defer(() -> call(request)));
         }
         return call(request);
+    }
+
+    @Override
+    public boolean reportsRoutes() {
+        return HAS_SPRING_MVC;
     }
 
     /** The first call creates the client and its event loops, for which the caller's event loop must not wait. */

@@ -9,6 +9,6 @@ import java.util.Set;
  *
  * @param id unique for the stream; the application returns it with the result
  * @param began when the stream was chosen
- * @param declinedBy the streams that have just declined the trigger
+ * @param declinedBy the instances that have just declined the trigger, or answered it with status 404
  */
 public record Delivery(long stream, long id, Trigger trigger, Instant began, Set<Long> declinedBy) {}

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>It waits, or runs on exactly one stream, or has been returned by exactly one {@link Finish} or {@link Park}.
  *   <li>A result is only accepted from the stream that the trigger runs on, and only once.
- *   <li>A job that a stream declines is offered to each other one once, before it is returned as declined.
+ *   <li>A job whose handler an instance may lack is offered to each other one once, before it is returned with the last outcome.
  *   <li>If a stream ends, its triggers run again on another one. Without another one they are parked.
  *   <li>At most {@link #MAX_CLAIMED} triggers of a target are here; more are parked until half of them are done. The same
  *       happens if those of all targets have too many bytes. So memory is limited if applications are slow.
@@ -61,6 +61,10 @@ public final class Dispatcher {
         Stream(long id, Subscription subscription) {
             this.id = id;
             this.subscription = subscription;
+        }
+
+        long instance() {
+            return subscription.instance() == 0 ? id : subscription.instance();
         }
 
         Delivery start(Trigger trigger, Instant now, Set<Long> declinedBy) {
@@ -189,7 +193,7 @@ public final class Dispatcher {
 
     /** An application has returned a result. Unknown ones have no effect: the trigger may run elsewhere by now. */
     public List<Effect> finish(long stream, long id, Outcome outcome) {
-        Delivery offered = outcome.kind() == Outcome.Kind.DECLINED ? offerToAnother(stream, id) : null;
+        Delivery offered = outcome.mayLackHandler() ? offerToAnother(stream, id) : null;
         if (offered != null) {
             return List.of(new Send(offered));
         }
@@ -205,7 +209,7 @@ public final class Dispatcher {
         return effects;
     }
 
-    /** Moves a running trigger to a stream that has not declined it; null if there is none. It keeps its place within the limits. */
+    /** Moves a running trigger to an instance that has not declined it; null if there is none. It keeps its place within the limits. */
     private @Nullable Delivery offerToAnother(long from, long id) {
         Stream decliner = streams.get(from);
         Delivery declined = decliner == null ? null : decliner.running.get(id);
@@ -216,10 +220,10 @@ public final class Dispatcher {
             return null;
         }
         Set<Long> declinedBy = new HashSet<>(declined.declinedBy());
-        declinedBy.add(from);
+        declinedBy.add(decliner.instance());
         Target target = target(declined.trigger());
         List<Stream> candidates = target.streams.stream()
-                .filter(stream -> !declinedBy.contains(stream.id))
+                .filter(stream -> !declinedBy.contains(stream.instance()))
                 .toList();
         if (candidates.isEmpty()) {
             return null;

@@ -303,8 +303,7 @@ public final class TriggerLoop {
         if (!outcome.isAttempt()) {
             listener.undelivered(trigger.target());
         } else {
-            listener.finished(
-                    delivery, outcome.kind() == Outcome.Kind.SUCCEEDED, Duration.between(delivery.began(), now));
+            listener.finished(delivery, outcome.isDelivered(), Duration.between(delivery.began(), now));
         }
         TriggerRule.Step step = times.after(trigger, outcome, delivery.began(), now);
         String fault = step.fault();

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
@@ -24,6 +25,11 @@ public final class ExtraFields {
     /** Is sent with {@link #UNDELIVERED}, so that a scheduler of an earlier release lets the trigger wait, too. */
     private static final int DECLINED = 1004;
 
+    /** Is sent with a success, which is what status 404 means for Dapr's scheduler and those of earlier releases. */
+    private static final int NOT_FOUND = 1005;
+
+    private static final int INSTANCE = 1006;
+
     private static final Field TRUE = Field.newBuilder().addVarint(1).build();
     private static final UnknownFieldSet IS_LAST_ATTEMPT =
             UnknownFieldSet.newBuilder().addField(LAST_ATTEMPT, TRUE).build();
@@ -35,7 +41,11 @@ public final class ExtraFields {
     public static WatchJobsRequestResult result(long id, Outcome outcome) {
         WatchJobsRequestResult.Builder result =
                 WatchJobsRequestResult.newBuilder().setId(id);
-        if (outcome.kind() == Outcome.Kind.SUCCEEDED) {
+        if (outcome.kind() == Outcome.Kind.NOT_FOUND) {
+            result.setUnknownFields(
+                    UnknownFieldSet.newBuilder().addField(NOT_FOUND, TRUE).build());
+        }
+        if (outcome.isDelivered()) {
             return result.setStatus(WatchJobsRequestResultStatus.SUCCESS).build();
         }
         UnknownFieldSet.Builder fields = reason(outcome.reason()).toBuilder();
@@ -52,7 +62,7 @@ public final class ExtraFields {
 
     public static Outcome outcome(WatchJobsRequestResult result) {
         if (result.getStatus() == WatchJobsRequestResultStatus.SUCCESS) {
-            return Outcome.SUCCEEDED;
+            return result.getUnknownFields().hasField(NOT_FOUND) ? Outcome.NOT_FOUND : Outcome.SUCCEEDED;
         }
         if (result.getUnknownFields().hasField(DECLINED)) {
             return Outcome.declined(reasonOf(result));
@@ -60,6 +70,21 @@ public final class ExtraFields {
         return result.getUnknownFields().hasField(UNDELIVERED)
                 ? Outcome.undelivered(reasonOf(result))
                 : Outcome.failed(reasonOf(result));
+    }
+
+    /** Tells the scheduler which streams belong to one instance, so that it offers a job to that instance only once. */
+    public static WatchJobsRequest withInstance(WatchJobsRequest initial, long instance) {
+        Field number = Field.newBuilder().addFixed64(instance).build();
+        return initial.toBuilder()
+                .mergeUnknownFields(
+                        UnknownFieldSet.newBuilder().addField(INSTANCE, number).build())
+                .build();
+    }
+
+    /** 0 if the message has none. */
+    public static long instanceOf(WatchJobsRequest initial) {
+        List<Long> values = initial.getUnknownFields().getField(INSTANCE).getFixed64List();
+        return values.isEmpty() ? 0 : values.get(0);
     }
 
     /** The field that says why a trigger has failed. The scheduler stores it, too. */

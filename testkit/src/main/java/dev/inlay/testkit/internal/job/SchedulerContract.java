@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.scheduler.DueJob;
@@ -210,6 +211,18 @@ public abstract class SchedulerContract {
                 .singleElement()
                 .returns(1, FailedTrigger::attempts)
                 .returns("no method", FailedTrigger::reason);
+    }
+
+    @Test
+    void status404OfTheOnlyInstanceEndsATrigger() {
+        response = Mono.error(new JobNotFoundException());
+        deliver();
+        schedule(once(REPORT, TWO_RETRIES));
+
+        until(() -> !exists(REPORT));
+
+        assertThat(received).hasSize(1);
+        assertThat(failed()).isEmpty();
     }
 
     @Test

@@ -127,6 +127,21 @@ class DispatcherTests {
     }
 
     @Test
+    void offersAJobWithStatus404ToOneStreamOfEachOtherInstance() {
+        for (int stream = 1; stream <= 4; stream++) {
+            dispatcher.connect(stream, new Subscription(Set.of(SHOP), List.of(), stream <= 2 ? 100 : 200));
+        }
+        trigger(job("a"));
+
+        assertThat(describe(dispatcher.finish(1, 1, Outcome.NOT_FOUND))).containsExactly("a>4");
+        assertThat(dispatcher.finish(4, 1, Outcome.NOT_FOUND))
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Effect.Finish.class,
+                        finish -> assertThat(finish.outcome().isDelivered()).isTrue());
+    }
+
+    @Test
     void offersADeclinedReminderToNoOtherStream() {
         dispatcher.connect(1, accepts(CART));
         dispatcher.connect(2, accepts(CART));

@@ -5,12 +5,15 @@ import java.util.Map;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
 /** An application that other applications call. */
@@ -64,6 +67,16 @@ public class CalleeApplication {
         @PostMapping("/json")
         Map<String, Object> json(@RequestBody Map<String, Object> value) {
             return value;
+        }
+
+        @PostMapping("/job/returns-404")
+        ResponseEntity<String> returnNotFound() {
+            return ResponseEntity.status(HttpStatus.NOT_FOUND).body("no such order");
+        }
+
+        @PostMapping("/job/throws-404")
+        void throwNotFound() {
+            throw new ResponseStatusException(HttpStatus.NOT_FOUND);
         }
 
         @GetMapping("/traceparent")

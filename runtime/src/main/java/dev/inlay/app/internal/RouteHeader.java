@@ -1,0 +1,13 @@
+package dev.inlay.app.internal;
+
+/**
+ * The header that tells a 404 of a route from that of a missing one. The runtime adds it to a request, and an application that
+ * {@linkplain dev.inlay.app.AppChannel#reportsRoutes reports its routes} repeats it in the response if one has matched.
+ */
+public final class RouteHeader {
+
+    public static final String NAME = "inlay-route";
+    public static final String VALUE = "true";
+
+    private RouteHeader() {}
+}

@@ -32,7 +32,7 @@ import reactor.core.scheduler.Schedulers;
 final class KafkaPublisher {
 
     /** Messages of the same moment go to the broker in one request, whose cost hardly depends on their number. */
-    private static final Duration GATHERING = Duration.ofNanos(300_000);
+    private static final Duration LINGER = Duration.ofNanos(300_000);
 
     private final Producer<byte[], byte[]> producer;
     private final RecordFormat format;
@@ -41,10 +41,11 @@ final class KafkaPublisher {
     private final Backlog unconfirmed = new Backlog("the Kafka producer", QueueLimit.STANDARD);
 
     private final Scheduler thread = BlockingThreads.create(1, "inlay-kafka-publisher");
-    private final Gathering<Outgoing> outgoing = new Gathering<>(thread, GATHERING, this::accept);
+    private final AdaptiveBatcher<Outgoing> outgoing = new AdaptiveBatcher<>(thread, LINGER, this::accept);
 
     /** Callers must not hold up the client's only network thread. */
-    private final Handover<Runnable> results = new Handover<>(DetachedScheduler.INSTANCE, Runnable::run);
+    private final AdaptiveBatcher<Runnable> results =
+            new AdaptiveBatcher<>(DetachedScheduler.INSTANCE, Duration.ZERO, Runnable::run);
 
     /** Used on the thread only, as the next. */
     private final Set<String> knownTopics = new HashSet<>();

@@ -12,23 +12,24 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-class GatheringTests {
+class AdaptiveBatcherTests {
 
-    private static final Duration LIMIT = Duration.ofMillis(10);
+    private static final Duration LINGER = Duration.ofMillis(10);
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final List<Integer> passed = new ArrayList<>();
-    private final Gathering<Integer> gathering = new Gathering<>(clock, LIMIT, passed::add);
+    private final AdaptiveBatcher<Integer> batcher = new AdaptiveBatcher<>(clock, LINGER, passed::add);
 
     private void add(Integer... items) {
-        List.of(items).forEach(gathering::add);
+        List.of(items).forEach(batcher::add);
         clock.advanceTime();
     }
 
     private void finish(int count) {
-        IntStream.range(0, count).forEach(i -> gathering.done());
+        IntStream.range(0, count).forEach(i -> batcher.done());
     }
 
     @Test
@@ -41,9 +42,9 @@ class GatheringTests {
     }
 
     @Test
-    void aGroupWaitsForAsManyItemsAsWereInProgressButNotBeyondTheLimit() {
+    void aBatchWaitsForAsManyItemsAsWereInFlightButNotBeyondTheLingerTime() {
         add(1, 2, 3);
-        clock.advanceTimeBy(LIMIT);
+        clock.advanceTimeBy(LINGER);
         finish(3);
 
         add(4, 5);
@@ -54,17 +55,47 @@ class GatheringTests {
 
         add(7);
         assertThat(passed).hasSize(6);
-        clock.advanceTimeBy(LIMIT);
+        clock.advanceTimeBy(LINGER);
         assertThat(passed).endsWith(7);
+    }
+
+    @Test
+    void withoutALingerTimeNoItemWaitsForOthers() {
+        List<Runnable> tasks = new ArrayList<>();
+        AdaptiveBatcher<Integer> eager =
+                new AdaptiveBatcher<>(Schedulers.fromExecutor(tasks::add), Duration.ZERO, passed::add);
+
+        List.of(1, 2, 3).forEach(eager::add);
+        assertThat(tasks).hasSize(1);
+        tasks.remove(0).run();
+        eager.add(4);
+        tasks.remove(0).run();
+
+        assertThat(passed).containsExactly(1, 2, 3, 4);
+    }
+
+    @Test
+    void aFlushDoesNotOvertakeTheOneInProgress() {
+        AtomicReference<AdaptiveBatcher<Integer>> nested = new AtomicReference<>();
+        nested.set(new AdaptiveBatcher<>(Schedulers.immediate(), Duration.ZERO, item -> {
+            if (item == 1) {
+                nested.get().add(2);
+            }
+            passed.add(item);
+        }));
+
+        nested.get().add(1);
+
+        assertThat(passed).containsExactly(1, 2);
     }
 
     @Test
     void itemsArriveInOrderOnAThreadThatIsNotInterrupted() throws InterruptedException {
         int count = 50_000;
-        Scheduler thread = BlockingThreads.create(1, "gathering");
+        Scheduler thread = BlockingThreads.create(1, "batcher");
         CountDownLatch end = new CountDownLatch(count);
-        AtomicReference<Gathering<Integer>> fast = new AtomicReference<>();
-        fast.set(new Gathering<>(thread, Duration.ofNanos(1), item -> {
+        AtomicReference<AdaptiveBatcher<Integer>> fast = new AtomicReference<>();
+        fast.set(new AdaptiveBatcher<>(thread, Duration.ofNanos(1), item -> {
             passed.add(Thread.currentThread().isInterrupted() ? -1 : item);
             fast.get().done();
             end.countDown();

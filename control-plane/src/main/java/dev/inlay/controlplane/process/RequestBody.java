@@ -2,22 +2,17 @@ package dev.inlay.controlplane.process;
 
 import java.io.ByteArrayOutputStream;
 import reactor.core.publisher.Mono;
-import reactor.netty.ByteBufFlux;
 import reactor.netty.http.server.HttpServerRequest;
 
-/** Reads the bodies of requests and answers without using more memory than allowed. */
+/** Reads the bodies of requests without using more memory than allowed. */
 public final class RequestBody {
 
     private RequestBody() {}
 
     /** The whole body. If it is longer than the maximum, the result is, too, but the rest is missing. */
     public static Mono<byte[]> read(HttpServerRequest request, int maxBytes) {
-        return read(request.receive(), maxBytes);
-    }
-
-    /** The same for a body of any kind. */
-    public static Mono<byte[]> read(ByteBufFlux body, int maxBytes) {
-        return body.asByteArray()
+        return request.receive()
+                .asByteArray()
                 .reduceWith(ByteArrayOutputStream::new, (all, part) -> {
                     if (all.size() <= maxBytes) {
                         all.writeBytes(part);

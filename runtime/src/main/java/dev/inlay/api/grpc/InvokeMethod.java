@@ -8,7 +8,7 @@ import dev.inlay.app.internal.InvokeMessages;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
-import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeRequest;
@@ -70,7 +70,7 @@ final class InvokeMethod implements ServerCallHandler<InvokeServiceRequest, Invo
     }
 
     private static Mono<byte[]> buffered(MessageBody body) {
-        return body.isReplayable() ? body.toBytes(MAX_RESPONSE) : BulkLimits.collectBytes(body.stream(), MAX_RESPONSE);
+        return body.isReplayable() ? body.toBytes(MAX_RESPONSE) : ResponseBodies.read(body.stream(), MAX_RESPONSE);
     }
 
     private static InvokeRequest request(InvokeServiceRequest request, MessageHeaders fields) {

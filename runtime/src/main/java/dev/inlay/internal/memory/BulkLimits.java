@@ -1,10 +1,10 @@
 package dev.inlay.internal.memory;
 
 import dev.inlay.error.CommonError;
-import dev.inlay.message.MessageBody;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -93,20 +93,31 @@ public final class BulkLimits {
 
     /** Collects the parts of a response. Stops reading at the limit. */
     public static <T> Mono<List<T>> collect(Flux<T> parts, ToLongFunction<T> sizeOf) {
-        return reserved(memory -> parts.doOnNext(part -> {
-                    long size = sizeOf.applyAsLong(part);
-                    if (memory.held() + size > MAX_SIZE) {
-                        throw new MemoryLimitException(CommonError.TOO_LARGE, "the response", MAX_SIZE);
-                    }
-                    memory.addStrictly(size);
-                })
-                .collectList());
+        return reserved(memory ->
+                parts.doOnNext(part -> count(memory, sizeOf.applyAsLong(part))).collectList());
     }
 
-    /** Collects a response body as {@link #collect} does, and fails also if it has more bytes than this. */
-    public static Mono<byte[]> collectBytes(Flux<ByteBuffer> body, int maxBytes) {
-        return collect(body, ByteBuffer::remaining)
-                .flatMap(parts -> MessageBody.stream(Flux.fromIterable(parts)).toBytes(maxBytes));
+    /**
+     * Counts a response body while it is read, as {@link #collect} does. A small one is never refused, so that tokens and secrets can be
+     * read under overload.
+     */
+    public static <T> Mono<T> withBody(Flux<ByteBuffer> body, Function<Flux<ByteBuffer>, Mono<T>> reader) {
+        return reserved(memory -> {
+            AtomicLong read = new AtomicLong();
+            return reader.apply(body.doOnNext(part -> {
+                long size = read.addAndGet(part.remaining());
+                if (size > SMALL) {
+                    count(memory, size - memory.held());
+                }
+            }));
+        });
+    }
+
+    private static void count(Reservation memory, long size) {
+        if (memory.held() + size > MAX_SIZE) {
+            throw new MemoryLimitException(CommonError.TOO_LARGE, "the response", MAX_SIZE);
+        }
+        memory.addStrictly(size);
     }
 
     /** Marks an operation whose result becomes a response. An application's own reads have no limit. */

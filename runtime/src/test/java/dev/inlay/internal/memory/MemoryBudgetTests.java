@@ -3,7 +3,9 @@ package dev.inlay.internal.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.internal.memory.MemoryBudget.Use;
+import dev.inlay.message.MessageTooLargeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -94,6 +96,33 @@ class MemoryBudgetTests {
         StepVerifier.create(BulkLimits.collect(parts, part -> fifth))
                 .verifyErrorSatisfies(error -> assertThat(error).hasMessageContaining("the response would take"));
         assertThat(read).hasValue(4);
+    }
+
+    @Test
+    void aResponseBodyIsNotReadBeyondItsOwnLimitOrThatOfTheBudget() {
+        AtomicInteger read = new AtomicInteger();
+        byte[] part = new byte[(int) MIB];
+        Flux<ByteBuffer> endless = Flux.<ByteBuffer>generate(sink -> sink.next(ByteBuffer.wrap(part)))
+                .doOnNext(any -> read.incrementAndGet());
+
+        StepVerifier.create(ResponseBodies.read(endless, 2 * part.length)).verifyError(MessageTooLargeException.class);
+        assertThat(read).hasValue(3);
+        StepVerifier.create(BulkLimits.withBody(endless, Flux::then)).verifyError(MemoryLimitException.class);
+    }
+
+    @Test
+    void aSmallResponseBodyIsReadWhileTheBudgetIsExhausted() {
+        Reservation others = MemoryBudget.PROCESS.reservation();
+        others.force(MemoryBudget.PROCESS.limit());
+        try {
+            assertThat(ResponseBodies.read(Flux.just(ByteBuffer.allocate(4096)), 1 << 20)
+                            .block())
+                    .hasSize(4096);
+            StepVerifier.create(ResponseBodies.read(Flux.just(ByteBuffer.allocate(1 << 17)), 1 << 20))
+                    .verifyError(MemoryLimitException.class);
+        } finally {
+            others.release();
+        }
     }
 
     @Test

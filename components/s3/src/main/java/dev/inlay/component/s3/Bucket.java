@@ -5,7 +5,7 @@ import static dev.inlay.binding.BindingException.invalidRequest;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
-import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.http.ResponseBodies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -143,7 +143,7 @@ final class Bucket {
                 start(() -> client.getObject(
                                 request -> request.bucket(name).key(checked(key)),
                                 AsyncResponseTransformer.toPublisher()))
-                        .flatMap(body -> BulkLimits.collectBytes(Flux.from(body), Integer.MAX_VALUE)));
+                        .flatMap(body -> ResponseBodies.read(Flux.from(body), Integer.MAX_VALUE)));
     }
 
     Mono<Void> delete(String key) {

@@ -1,22 +1,19 @@
 package dev.inlay.controlplane.dashboard.instance;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.http.ResponseBodies;
+import dev.inlay.message.MessageTooLargeException;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.netty.ByteBufFlux;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 import reactor.netty.resources.LoopResources;
@@ -130,7 +127,11 @@ public final class RuntimeApi {
                 .request(method)
                 .uri(path)
                 .send(body == null ? Mono.empty() : Mono.fromSupplier(() -> Unpooled.wrappedBuffer(body)))
-                .response((response, content) -> read(content)
+                .response((response, content) -> ResponseBodies.read(content, MAX_ANSWER)
+                        .onErrorMap(
+                                MessageTooLargeException.class,
+                                error -> new IllegalStateException(
+                                        "the answer has more than " + (MAX_ANSWER >> 20) + " MiB"))
                         .map(bytes -> new Answer(
                                 response.status().code(),
                                 bytes,
@@ -141,16 +142,5 @@ public final class RuntimeApi {
                         Mono.error(() -> new SocketTimeoutException("Nothing has answered on port " + address.getPort()
                                 + " within " + TIMEOUT.toSeconds() + " s.")),
                         time.scheduler());
-    }
-
-    /** Many instances are asked at a time, so their answers share the budget of the process. */
-    private static Mono<byte[]> read(ByteBufFlux content) {
-        AtomicLong size = new AtomicLong();
-        Flux<ByteBuffer> parts = content.asByteArray().map(ByteBuffer::wrap).doOnNext(part -> {
-            if (size.addAndGet(part.remaining()) > MAX_ANSWER) {
-                throw new IllegalStateException("the answer has more than " + (MAX_ANSWER >> 20) + " MiB");
-            }
-        });
-        return BulkLimits.collectBytes(parts, MAX_ANSWER);
     }
 }

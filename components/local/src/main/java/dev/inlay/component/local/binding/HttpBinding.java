@@ -15,9 +15,10 @@ import dev.inlay.error.InlayException;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.event.ContentType;
-import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.internal.text.BooleanText;
 import dev.inlay.invoke.internal.ClientTls;
+import dev.inlay.message.MessageTooLargeException;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
@@ -33,7 +34,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -184,17 +184,13 @@ final class HttpBinding implements OutputBinding {
     }
 
     private Mono<byte[]> read(Flux<byte[]> body, Map<String, String> metadata) {
-        AtomicLong size = new AtomicLong();
-        return BulkLimits.collectBytes(
-                body.map(ByteBuffer::wrap).doOnNext(piece -> {
-                    if (size.addAndGet(piece.remaining()) > settings.maxResponseBytes) {
-                        throw BindingException.failed(
-                                "the response has more than " + settings.maxResponseBytes
-                                        + " bytes (cure: a larger maxResponseBodySize)",
-                                metadata);
-                    }
-                }),
-                Integer.MAX_VALUE);
+        int limit = (int) Math.min(settings.maxResponseBytes, Integer.MAX_VALUE);
+        return ResponseBodies.read(body.map(ByteBuffer::wrap), limit)
+                .onErrorMap(
+                        MessageTooLargeException.class,
+                        error -> BindingException.failed(
+                                "the response has more than " + limit + " bytes (cure: a larger maxResponseBodySize)",
+                                metadata));
     }
 
     private BindingResponse checked(BindingRequest request, BindingResponse response) {

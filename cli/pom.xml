@@ -15,6 +15,7 @@
     <!-- The runnable jar. -->
     <program>${project.artifactId}</program>
     <program.class>dev.inlay.cli.Inlay</program.class>
+    <shared.sources>${project.build.directory}/generated-sources/runtime</shared.sources>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -84,6 +85,53 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <!-- Sources of the runtime that need only the JDK and SnakeYAML; see decision 0001. build.sh and .ci/suites.ini name them, too. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-sources</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${shared.sources}/dev/inlay</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../runtime/src/main/java/dev/inlay</directory>
+                  <includes>
+                    <include>annotation/InternalApi.java</include>
+                    <include>identity/Pem.java</include>
+                    <include>identity/internal/Der.java</include>
+                    <include>internal/file/FolderEvents.java</include>
+                    <include>internal/file/TextFiles.java</include>
+                    <include>internal/text/EditDistance.java</include>
+                    <include>internal/yaml/YamlLimits.java</include>
+                    <include>internal/yaml/YamlText.java</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${shared.sources}</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -17,7 +17,10 @@ sources_of() {
   libraries='protocol runtime components/pom.xml components/sqlite-driver'
   packaging=distribution/src/main/ant
   case $1 in
-  cli) echo "$packaging k8s/charts/inlay k8s/crds docs/errors docs/troubleshooting.md" ;;
+  cli)
+    echo "$packaging k8s/charts/inlay k8s/crds docs/errors docs/troubleshooting.md"
+    for shared in annotation identity internal/file internal/text internal/yaml; do echo "runtime/src/main/java/dev/inlay/$shared"; done
+    ;;
   control-plane) echo "$packaging $libraries process-support" ;;
   sidecar) echo "$packaging protocol runtime components process-support testkit" ;;
   order-service | client-service)

@@ -131,6 +131,21 @@ class CheckoutBuildTests {
     }
 
     @Test
+    void aChangeOfASourceThatItSharesWithTheRuntimeBuildsTheCommandLineProgramAgain() throws IOException {
+        List<String> shared = Pattern.compile("<include>(.+\\.java)</include>")
+                .matcher(Files.readString(REPOSITORY.resolve("cli/pom.xml")))
+                .results()
+                .map(include -> "runtime/src/main/java/dev/inlay/" + include.group(1))
+                .toList();
+        sh(BUILD, ALL);
+
+        assertThat(shared).isNotEmpty().allSatisfy(source -> assertThat(builtAfterAChangeOf(source))
+                .contains("cli"));
+        assertThat(builtAfterAChangeOf("runtime/src/main/java/dev/inlay/state/A.java"))
+                .doesNotContain("cli");
+    }
+
+    @Test
     void aRunningSampleKeepsItsJarWhenItIsBuiltAgain() throws IOException {
         write("order-service/target/order-service.jar", "old");
         Path opened = Files.createLink(root.resolve("opened"), root.resolve("order-service/target/order-service.jar"));

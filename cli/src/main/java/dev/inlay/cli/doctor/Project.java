@@ -1,6 +1,6 @@
 package dev.inlay.cli.doctor;
 
-import dev.inlay.cli.internal.YamlAliases;
+import dev.inlay.internal.yaml.YamlLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ final class Project {
             charts.add(chart);
         } else if (namesDapr || isTemplate || text.contains("appDirPath") || text.contains("componentType")) {
             try {
-                YamlAliases.check(text);
+                new YamlLimits(new LoaderOptions()).check(text);
                 new Yaml(new SafeConstructor(new LoaderOptions()))
                         .loadAll(text)
                         .forEach(document -> add(file, document));

@@ -1,6 +1,6 @@
 package dev.inlay.cli.doctor;
 
-import dev.inlay.cli.internal.TextFiles;
+import dev.inlay.internal.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.inlay.cli.kubernetes;
 
+import dev.inlay.identity.Pem;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertPathValidator;
@@ -41,9 +42,9 @@ record IssuerCredentials(List<X509Certificate> roots, List<X509Certificate> chai
     /** The values with which the chart installs them. */
     Map<String, String> chartValues() {
         return Map.of(
-                "dapr_sentry.tls.root.certPEM", PemFiles.pem(roots),
-                "dapr_sentry.tls.issuer.certPEM", PemFiles.pem(chain),
-                "dapr_sentry.tls.issuer.keyPEM", PemFiles.pem(key));
+                "dapr_sentry.tls.root.certPEM", Pem.of(roots),
+                "dapr_sentry.tls.issuer.certPEM", Pem.of(chain),
+                "dapr_sentry.tls.issuer.keyPEM", Pem.of(key));
     }
 
     /** The sources of the parts, for error messages. */

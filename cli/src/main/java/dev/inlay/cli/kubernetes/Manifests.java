@@ -1,7 +1,7 @@
 package dev.inlay.cli.kubernetes;
 
-import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.terminal.FileErrors;
+import dev.inlay.internal.file.TextFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;

@@ -1,5 +1,6 @@
 package dev.inlay.cli.kubernetes;
 
+import dev.inlay.identity.Pem;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -63,9 +64,9 @@ final class RootReplacement {
         List<X509Certificate> roots = new ArrayList<>(roots());
         next.roots().stream().filter(root -> !roots.contains(root)).forEach(roots::add);
         Map<String, String> parts = new HashMap<>();
-        parts.put(TrustBundle.ROOTS, PemFiles.pem(roots));
-        parts.put(TrustBundle.NEXT_ISSUER, PemFiles.pem(next.chain()));
-        parts.put(TrustBundle.NEXT_ISSUER_KEY, PemFiles.pem(next.key()));
+        parts.put(TrustBundle.ROOTS, Pem.of(roots));
+        parts.put(TrustBundle.NEXT_ISSUER, Pem.of(next.chain()));
+        parts.put(TrustBundle.NEXT_ISSUER_KEY, Pem.of(next.key()));
         parts.put(TrustBundle.ROTATION, rotation("distribute"));
         write(parts, List.of());
     }
@@ -73,9 +74,9 @@ final class RootReplacement {
     /** Replaces the credentials immediately. */
     void replace(IssuerCredentials next) {
         Map<String, String> parts = new HashMap<>();
-        parts.put(TrustBundle.ROOTS, PemFiles.pem(next.roots()));
-        parts.put(TrustBundle.ISSUER, PemFiles.pem(next.chain()));
-        parts.put(TrustBundle.ISSUER_KEY, PemFiles.pem(next.key()));
+        parts.put(TrustBundle.ROOTS, Pem.of(next.roots()));
+        parts.put(TrustBundle.ISSUER, Pem.of(next.chain()));
+        parts.put(TrustBundle.ISSUER_KEY, Pem.of(next.key()));
         // Older versions of sentry only accept the Secret if it contains a rotation state.
         parts.put(TrustBundle.ROTATION, rotation("idle"));
         write(parts, List.of(TrustBundle.NEXT_ISSUER, TrustBundle.NEXT_ISSUER_KEY));

@@ -1,16 +1,13 @@
 package dev.inlay.cli.local;
 
-import dev.inlay.cli.internal.YamlAliases;
 import dev.inlay.cli.terminal.JsonReader;
 import dev.inlay.cli.terminal.Terminal;
+import dev.inlay.internal.yaml.YamlLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -87,8 +84,7 @@ public final class PublishCommand extends ApiCommand {
             return fields;
         }
         try {
-            YamlAliases.check(text);
-            Object value = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+            Object value = YamlLimits.load(text);
             return value instanceof Map<?, ?> map ? map : Map.of();
         } catch (YAMLException e) {
             return Map.of();

@@ -1,7 +1,7 @@
 package dev.inlay.cli.run;
 
-import dev.inlay.cli.internal.TextFiles;
-import dev.inlay.cli.internal.YamlAliases;
+import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.yaml.YamlLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -48,7 +48,7 @@ final class ComponentFiles {
         List<Path> files = new ArrayList<>();
         try {
             String text = TextFiles.read(manifest);
-            YamlAliases.check(text);
+            new YamlLimits(new LoaderOptions()).check(text);
             for (Object document : new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(text)) {
                 if (document instanceof Map<?, ?> resource
                         && resource.get("spec") instanceof Map<?, ?> spec

@@ -1,39 +1,29 @@
 package dev.inlay.cli.run;
 
+import dev.inlay.internal.file.FolderEvents;
 import java.io.IOException;
-import java.nio.file.ClosedWatchServiceException;
-import java.nio.file.FileSystems;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardWatchEventKinds;
-import java.nio.file.WatchEvent;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** Tells when the files of applications have changed. Changes that follow each other are one. */
-final class FileWatcher implements AutoCloseable {
-
-    private static final long QUIET_MILLIS = 300;
+final class FileWatcher implements FolderEvents.Listener, AutoCloseable {
 
     private final List<WatchedFiles> apps;
     private final BiConsumer<String, Path> listener;
-    private final WatchService service;
-    private final Map<WatchKey, Path> folders = new HashMap<>();
+    private final FolderEvents events;
     private final Map<WatchedFiles, Path> changed = new LinkedHashMap<>();
 
     private FileWatcher(List<WatchedFiles> apps, BiConsumer<String, Path> listener) throws IOException {
         this.apps = apps;
         this.listener = listener;
-        this.service = FileSystems.getDefault().newWatchService();
+        this.events = new FolderEvents();
     }
 
     /**
@@ -47,9 +37,7 @@ final class FileWatcher implements AutoCloseable {
         for (WatchedFiles app : watcher.apps) {
             watcher.register(app.root(), false);
         }
-        Thread thread = new Thread(watcher::run, "file watcher");
-        thread.setDaemon(true);
-        thread.start();
+        watcher.events.start("file watcher", watcher);
         return watcher;
     }
 
@@ -65,13 +53,7 @@ final class FileWatcher implements AutoCloseable {
                 if (apps.stream().noneMatch(app -> app.containsFolder(folder))) {
                     return FileVisitResult.SKIP_SUBTREE;
                 }
-                folders.put(
-                        folder.register(
-                                service,
-                                StandardWatchEventKinds.ENTRY_CREATE,
-                                StandardWatchEventKinds.ENTRY_MODIFY,
-                                StandardWatchEventKinds.ENTRY_DELETE),
-                        folder);
+                events.add(folder);
                 return FileVisitResult.CONTINUE;
             }
 
@@ -90,33 +72,9 @@ final class FileWatcher implements AutoCloseable {
         });
     }
 
-    private void run() {
-        try {
-            while (true) {
-                WatchKey key = changed.isEmpty() ? service.take() : service.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS);
-                if (key == null) {
-                    report();
-                } else {
-                    read(key);
-                }
-            }
-        } catch (ClosedWatchServiceException e) {
-            // The run has ended.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void read(WatchKey key) {
-        Path folder = folders.get(key);
-        for (WatchEvent<?> event : key.pollEvents()) {
-            if (folder != null && event.context() instanceof Path name) {
-                changed(folder.resolve(name), event.kind() == StandardWatchEventKinds.ENTRY_CREATE);
-            }
-        }
-        if (!key.reset()) {
-            folders.remove(key);
-        }
+    @Override
+    public void changed(List<FolderEvents.Change> changes) {
+        changes.forEach(change -> changed(change.path(), change.isCreated()));
     }
 
     private void changed(Path path, boolean isNew) {
@@ -139,7 +97,8 @@ final class FileWatcher implements AutoCloseable {
     }
 
     /** A file that is still being written is reported later. */
-    private void report() {
+    @Override
+    public boolean settled() {
         changed.entrySet().removeIf(entry -> {
             if (!entry.getKey().isComplete()) {
                 return false;
@@ -147,14 +106,11 @@ final class FileWatcher implements AutoCloseable {
             listener.accept(entry.getKey().appId(), entry.getValue());
             return true;
         });
+        return changed.isEmpty();
     }
 
     @Override
     public void close() {
-        try {
-            service.close();
-        } catch (IOException e) {
-            // The thread ends with this process.
-        }
+        events.close();
     }
 }

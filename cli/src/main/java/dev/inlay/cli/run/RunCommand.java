@@ -1,13 +1,13 @@
 package dev.inlay.cli.run;
 
 import dev.inlay.cli.internal.Checkout;
-import dev.inlay.cli.internal.TextFiles;
 import dev.inlay.cli.registry.LocalControlPlane;
 import dev.inlay.cli.registry.RegisteredRun;
 import dev.inlay.cli.registry.RunRegistry;
 import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.Folders;
 import dev.inlay.cli.terminal.Terminal;
+import dev.inlay.internal.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

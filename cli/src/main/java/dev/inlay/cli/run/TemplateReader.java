@@ -1,9 +1,9 @@
 package dev.inlay.cli.run;
 
-import dev.inlay.cli.internal.TextFiles;
-import dev.inlay.cli.internal.YamlAliases;
 import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.NearestName;
+import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.yaml.YamlLimits;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -115,9 +115,9 @@ final class TemplateReader {
 
     private @Nullable Node parse(String text) {
         try {
-            YamlAliases.check(text);
             LoaderOptions options = new LoaderOptions();
             options.setMaxAliasesForCollections(50);
+            new YamlLimits(options).check(text);
             return new Yaml(options).compose(new StringReader(text));
         } catch (MarkedYAMLException e) {
             int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import dev.inlay.cli.CommandLineCase;
+import dev.inlay.identity.Pem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -26,9 +27,9 @@ class IssuerCredentialsTests {
                             .withKubeVersion("1.34.0")
                             .call())
                     .contains(
-                            "ca.crt: " + base64(PemFiles.pem(credentials.roots())),
-                            "issuer.crt: " + base64(PemFiles.pem(credentials.chain())),
-                            "issuer.key: " + base64(PemFiles.pem(credentials.key())));
+                            "ca.crt: " + base64(Pem.of(credentials.roots())),
+                            "issuer.crt: " + base64(Pem.of(credentials.chain())),
+                            "issuer.key: " + base64(Pem.of(credentials.key())));
         }
     }
 

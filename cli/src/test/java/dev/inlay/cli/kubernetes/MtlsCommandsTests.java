@@ -3,6 +3,7 @@ package dev.inlay.cli.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.cli.CommandLineCase;
+import dev.inlay.identity.Pem;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -63,9 +64,9 @@ class MtlsCommandsTests {
                         .withName("dapr-trust-bundle")
                         .withNamespace(SYSTEM)
                         .endMetadata()
-                        .addToData("ca.crt", encoded(PemFiles.pem(credentials.roots())))
-                        .addToData("issuer.crt", encoded(PemFiles.pem(credentials.chain())))
-                        .addToData("issuer.key", encoded(PemFiles.pem(credentials.key())))
+                        .addToData("ca.crt", encoded(Pem.of(credentials.roots())))
+                        .addToData("issuer.crt", encoded(Pem.of(credentials.chain())))
+                        .addToData("issuer.key", encoded(Pem.of(credentials.key())))
                         .build())
                 .create();
         client().resource(new ConfigMapBuilder()
@@ -73,7 +74,7 @@ class MtlsCommandsTests {
                         .withName("dapr-trust-bundle")
                         .withNamespace(SYSTEM)
                         .endMetadata()
-                        .addToData("ca.crt", PemFiles.pem(credentials.roots()))
+                        .addToData("ca.crt", Pem.of(credentials.roots()))
                         .build())
                 .create();
         return credentials;
@@ -105,9 +106,9 @@ class MtlsCommandsTests {
     }
 
     private String[] renewCommand(IssuerCredentials credentials) throws IOException {
-        Files.writeString(directory.resolve("ca.crt"), PemFiles.pem(credentials.roots()));
-        Files.writeString(directory.resolve("issuer.crt"), PemFiles.pem(credentials.chain()));
-        Files.writeString(directory.resolve("issuer.key"), PemFiles.pem(credentials.key()));
+        Files.writeString(directory.resolve("ca.crt"), Pem.of(credentials.roots()));
+        Files.writeString(directory.resolve("issuer.crt"), Pem.of(credentials.chain()));
+        Files.writeString(directory.resolve("issuer.key"), Pem.of(credentials.key()));
         return new String[] {
             "mtls",
             "renew-certificate",
@@ -130,9 +131,9 @@ class MtlsCommandsTests {
                         0, "✅  Trust certs successfully exported to DIR/a/b" + System.lineSeparator()));
 
         Path folder = directory.resolve("a/b");
-        assertThat(folder.resolve("ca.crt")).hasContent(PemFiles.pem(credentials.roots()));
-        assertThat(folder.resolve("issuer.crt")).hasContent(PemFiles.pem(credentials.chain()));
-        assertThat(folder.resolve("issuer.key")).hasContent(PemFiles.pem(credentials.key()));
+        assertThat(folder.resolve("ca.crt")).hasContent(Pem.of(credentials.roots()));
+        assertThat(folder.resolve("issuer.crt")).hasContent(Pem.of(credentials.chain()));
+        assertThat(folder.resolve("issuer.key")).hasContent(Pem.of(credentials.key()));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("issuer.key"))))
                 .isEqualTo("rw-------");
         assertThat(folder.toFile().list()).hasSize(3);
@@ -176,9 +177,9 @@ class MtlsCommandsTests {
                         "ℹ️  Using a new key for the root certificate",
                         "✅  Certificate rotation is successful! The new root is valid until "
                                 + "Thu, 20 May 2027 10:00:00 UTC");
-        assertThat(part("issuer.key")).isEqualTo(PemFiles.pem(before.key()));
+        assertThat(part("issuer.key")).isEqualTo(Pem.of(before.key()));
         assertThat(part("rotation.json")).contains("\"phase\":\"distribute\"", "\"since\":\"2026-11-01T10:00:00Z\"");
-        assertThat(part("ca.crt")).startsWith(PemFiles.pem(before.roots())).isEqualTo(published());
+        assertThat(part("ca.crt")).startsWith(Pem.of(before.roots())).isEqualTo(published());
         IssuerCredentials next = IssuerCredentials.parse(
                 part("ca.crt"),
                 part("next-issuer.crt"),
@@ -234,7 +235,7 @@ class MtlsCommandsTests {
         assertThat(result.output())
                 .contains("Using the root and issuer certificates of your files")
                 .doesNotContain("PRIVATE KEY");
-        assertThat(part("next-issuer.crt")).isEqualTo(PemFiles.pem(own.chain()));
+        assertThat(part("next-issuer.crt")).isEqualTo(Pem.of(own.chain()));
     }
 
     @ParameterizedTest
@@ -250,9 +251,9 @@ class MtlsCommandsTests {
         Files.writeString(
                 directory.resolve(changed),
                 switch (changed) {
-                    case "ca.crt" -> PemFiles.pem(other.roots());
-                    case "issuer.crt" -> PemFiles.pem(other.chain());
-                    default -> PemFiles.pem(other.key());
+                    case "ca.crt" -> Pem.of(other.roots());
+                    case "issuer.crt" -> Pem.of(other.chain());
+                    default -> Pem.of(other.key());
                 });
 
         assertThat(run(command)).satisfies(result -> {
@@ -281,8 +282,7 @@ class MtlsCommandsTests {
         java.security.KeyPairGenerator keys = java.security.KeyPairGenerator.getInstance(kind);
         keys.initialize(size);
         Files.writeString(
-                directory.resolve("root.pem"),
-                PemFiles.pem(keys.generateKeyPair().getPrivate()));
+                directory.resolve("root.pem"), Pem.of(keys.generateKeyPair().getPrivate()));
 
         CommandLineCase.Result result = run("mtls", "renew-cert", "-k", "--private-key", "root.pem");
 
@@ -330,7 +330,7 @@ class MtlsCommandsTests {
         IssuerCredentials credentials = install(100);
 
         assertThat(run("uninstall", "-k").output()).contains("The root certificate is kept", "--all deletes it");
-        assertThat(part("ca.crt")).isEqualTo(PemFiles.pem(credentials.roots()));
+        assertThat(part("ca.crt")).isEqualTo(Pem.of(credentials.roots()));
 
         assertThat(run("uninstall", "-k", "--all").exitCode()).isZero();
         assertThat(client().secrets().inNamespace(SYSTEM).list().getItems()).isEmpty();

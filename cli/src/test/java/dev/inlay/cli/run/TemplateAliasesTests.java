@@ -32,6 +32,18 @@ class TemplateAliasesTests {
     void aMappingThatMergesItselfIsRefused() {
         assertThatThrownBy(() -> read("- &a {<<: *a}\n"))
                 .isInstanceOf(InvalidRunException.class)
+                .hasMessageContaining("endless levels");
+    }
+
+    @Test
+    void aliasesThatLeadTooDeepAreRefused() {
+        StringBuilder apps = new StringBuilder("- &a0 x\n");
+        for (int i = 1; i <= 7; i++) {
+            apps.append("- &a" + i + " " + "[".repeat(40) + "*a" + (i - 1) + "]".repeat(40) + "\n");
+        }
+
+        assertThatThrownBy(() -> read(apps.toString()))
+                .isInstanceOf(InvalidRunException.class)
                 .hasMessageContaining("200 levels");
     }
 }

@@ -1,15 +1,11 @@
 package dev.inlay.component.reload;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.file.FolderEvents;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardWatchEventKinds;
-import java.nio.file.WatchEvent;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,16 +20,12 @@ final class FolderWatcher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FolderWatcher.class);
 
-    private static final WatchEvent.Kind<?>[] ALL = {
-        StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_MODIFY, StandardWatchEventKinds.ENTRY_DELETE
-    };
-
     private final List<Path> paths;
-    private final @Nullable WatchService service;
+    private final @Nullable FolderEvents events;
 
-    private FolderWatcher(List<Path> paths, @Nullable WatchService service) {
+    private FolderWatcher(List<Path> paths, @Nullable FolderEvents events) {
         this.paths = paths;
-        this.service = service;
+        this.events = events;
     }
 
     /**
@@ -43,51 +35,27 @@ final class FolderWatcher implements AutoCloseable {
      * @param changed called on the watching thread; must not block for long
      */
     static FolderWatcher open(List<Path> paths, Runnable changed) {
-        FolderWatcher watcher = new FolderWatcher(paths, newService());
-        WatchService service = watcher.service;
-        if (service != null) {
-            Thread thread = new Thread(() -> run(service, changed), "inlay-resources");
-            thread.setDaemon(true);
-            thread.start();
-        }
-        return watcher;
-    }
-
-    private static @Nullable WatchService newService() {
         try {
-            return FileSystems.getDefault().newWatchService();
+            FolderEvents events = new FolderEvents();
+            events.start("inlay-resources", any -> changed.run());
+            return new FolderWatcher(paths, events);
         } catch (IOException e) {
             LOG.warn(
                     "folders with manifests cannot be watched and are only read periodically: {}", ErrorMessages.of(e));
-            return null;
-        }
-    }
-
-    private static void run(WatchService service, Runnable changed) {
-        try {
-            while (true) {
-                WatchKey key = service.take();
-                key.pollEvents();
-                key.reset();
-                changed.run();
-            }
-        } catch (ClosedWatchServiceException closed) {
-            LOG.debug("manifests are no longer watched");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return new FolderWatcher(paths, null);
         }
     }
 
     /** Watches the folders that the paths refer to now, in addition to those that are watched already. Blocks. */
     void updateFolders() {
-        if (service == null) {
+        if (events == null) {
             return;
         }
         for (Path path : paths) {
             Path folder = Files.isDirectory(path) ? path : path.toAbsolutePath().getParent();
             try {
                 if (folder != null && Files.isDirectory(folder)) {
-                    folder.register(service, ALL);
+                    events.add(folder);
                 }
             } catch (IOException e) {
                 LOG.warn("{} cannot be watched and is only read periodically: {}", folder, ErrorMessages.of(e));
@@ -99,12 +67,8 @@ final class FolderWatcher implements AutoCloseable {
 
     @Override
     public void close() {
-        if (service != null) {
-            try {
-                service.close();
-            } catch (IOException e) {
-                LOG.debug("the watch service could not be closed", e);
-            }
+        if (events != null) {
+            events.close();
         }
     }
 }

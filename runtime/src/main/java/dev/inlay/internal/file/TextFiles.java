@@ -10,7 +10,6 @@ import java.nio.file.Path;
 
 /**
  * Reads text that people have saved: UTF-8 and UTF-16, with or without a byte order mark. Line ends stay as they are.
- * The CLI does not depend on the runtime, and has a copy of this class.
  */
 public final class TextFiles {
 

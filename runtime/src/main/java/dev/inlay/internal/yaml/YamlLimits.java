@@ -30,6 +30,9 @@ public final class YamlLimits {
     /** How many characters all aliases together may stand for. */
     private static final long MAX_ALIASED = 4 << 20;
 
+    /** Aliases can lead deeper than the parser allows, and readers of the nodes are recursive. */
+    private static final int MAX_ALIASED_DEPTH = 200;
+
     /** What a node counts besides its text, so that empty ones are not free. */
     private static final int NODE = 8;
 
@@ -57,6 +60,9 @@ public final class YamlLimits {
     private static final class Anchored {
         private final long start;
         private long size = OPEN;
+
+        /** The levels below it, with its aliases written out. */
+        private int depth;
 
         Anchored(long start) {
             this.start = start;
@@ -118,6 +124,7 @@ public final class YamlLimits {
         } else if (event instanceof CollectionEndEvent) {
             Anchored node = open.pop();
             node.size = position - node.start;
+            deepenParent(node);
         } else if (event instanceof AliasEvent alias) {
             expand(anchors.get(alias.getAnchor()));
         }
@@ -154,12 +161,23 @@ public final class YamlLimits {
         } else if (target.size == OPEN) {
             throw new LimitException("a recursive alias stands for endless levels (expected: no alias inside of the"
                     + " list or map that it refers to)");
+        } else if (open.size() + target.depth > MAX_ALIASED_DEPTH) {
+            throw new LimitException("the aliases stand for more than " + MAX_ALIASED_DEPTH
+                    + " levels (expected: fewer; write fewer aliases of values that contain aliases)");
         }
+        deepenParent(target);
         position += target.size;
         aliased += target.size;
         if (aliased > MAX_ALIASED) {
             throw new LimitException("the aliases stand for more than " + MAX_ALIASED
                     + " characters (expected: less; write fewer aliases, or aliases of shorter values)");
+        }
+    }
+
+    private void deepenParent(Anchored child) {
+        Anchored parent = open.peek();
+        if (parent != null) {
+            parent.depth = Math.max(parent.depth, child.depth + 1);
         }
     }
 

@@ -39,6 +39,7 @@ import dev.inlay.peer.RemoteActors;
 import dev.inlay.peer.RemoteApps;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
+import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.Placements;
 import dev.inlay.pubsub.RawPublishClient;
@@ -156,6 +157,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         scheduler,
                         actorServices(builder),
                         options.maxBodySize()));
+        if (cluster != null) {
+            blocks.findClient(RuleDirectory.User.class).ifPresent(user -> user.use(cluster.ruleDirectory()));
+        }
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
         this.metadata = new DefaultMetadata(

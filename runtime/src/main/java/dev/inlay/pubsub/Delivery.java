@@ -7,6 +7,7 @@ import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.message.MessageHeaders;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +17,8 @@ import reactor.core.publisher.Mono;
  * Delivers the messages of one subscription. The returned publisher completes when the broker may forget the message, and
  * fails when the broker should deliver it again.
  *
- * <p>What the application does not accept goes to the dead letter topic, if there is one.
+ * <p>What the application does not accept goes to the dead letter topic, if there is one. An event that only another instance has a
+ * route for goes back to the broker instead.
  */
 final class Delivery implements MessageBroker.MessageHandler {
 
@@ -26,6 +28,7 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     private final Subscription subscription;
     private final RoutingRules rules;
+    private final Predicate<EventEnvelope> isForOtherInstance;
     private final BlockContext context;
     private final EventSender sender;
     private final DeadLetters deadLetters;
@@ -43,10 +46,12 @@ final class Delivery implements MessageBroker.MessageHandler {
             BlockContext context,
             EventSender sender,
             DeadLetters deadLetters,
+            PeerRules peers,
             BooleanSupplier isStopping,
             boolean skipsFailedRules) {
         this.subscription = subscription;
         this.rules = new RoutingRules(subscription.routes());
+        this.isForOtherInstance = peers.handBackTest(subscription, rules);
         this.context = context;
         this.sender = sender;
         this.deadLetters = deadLetters;
@@ -62,6 +67,9 @@ final class Delivery implements MessageBroker.MessageHandler {
         }
         return Mono.defer(() -> deliver(message))
                 .onErrorResume(error -> {
+                    if (error instanceof HandBackException) {
+                        return Mono.error(error);
+                    }
                     LOG.warn(
                             "The application did not accept a message of topic {} in {}: {}",
                             message.topic(),
@@ -86,6 +94,9 @@ final class Delivery implements MessageBroker.MessageHandler {
             if (event.isExpired(context.time().now()) && !DeadLetterMetadata.isDeadLetter(message.metadata())) {
                 LOG.warn("Event {} of topic {} has expired", event.text("id"), message.topic());
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
+            }
+            if (isForOtherInstance.test(event)) {
+                return notSent(message, event.trace(), Mono.error(new HandBackException()));
             }
             path = route(message, event);
         } catch (CodecException unreadable) {
@@ -137,5 +148,15 @@ final class Delivery implements MessageBroker.MessageHandler {
     private Mono<DeliveryStatus> notSent(BrokerMessage message, MessageHeaders trace, Mono<DeliveryStatus> result) {
         return context.telemetry()
                 .observeInbound(PubsubBlock.DELIVERY, subscription.pubsub(), message.topic(), trace, headers -> result);
+    }
+
+    /** Makes the broker deliver the event again. Brokers log its message. */
+    private static final class HandBackException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        HandBackException() {
+            super("only another instance of the application has a route for the event", null, false, false);
+        }
     }
 }

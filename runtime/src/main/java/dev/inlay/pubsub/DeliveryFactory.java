@@ -11,7 +11,12 @@ import reactor.core.publisher.Mono;
  *
  * @param receiver gets the events of subscriptions without batches
  */
-record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver receiver) {
+record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver receiver, PeerRules peers) {
+
+    /** With rules of its own, which know no other instance until they get a directory. */
+    DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver receiver) {
+        this(context, publisher, receiver, new PeerRules(context));
+    }
 
     /** Delivers to the application. */
     static DeliveryFactory ofApplication(BlockContext context, Publisher publisher, EventHandlers handlers) {
@@ -41,7 +46,7 @@ record DeliveryFactory(BlockContext context, Publisher publisher, EventReceiver 
     private MessageHandler handler(Subscription subscription, EventSender sender, BooleanSupplier isStopping) {
         boolean isOfMethods =
                 receiver instanceof AppReceiver methods && methods.handlers().isRegistered(subscription);
-        return new Delivery(subscription, context, sender, deadLetters(subscription), isStopping, isOfMethods);
+        return new Delivery(subscription, context, sender, deadLetters(subscription), peers, isStopping, isOfMethods);
     }
 
     DeadLetters deadLetters(Subscription subscription) {

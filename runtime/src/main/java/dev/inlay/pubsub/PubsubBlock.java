@@ -198,7 +198,12 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
 
         @Override
         public List<Object> clients() {
-            return List.of(typed, raw, topics, subscriptions);
+            return List.of(
+                    typed,
+                    raw,
+                    topics,
+                    subscriptions,
+                    subscriptions.deliveries().peers());
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.expression.Condition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,17 @@ final class RoutingRules {
                 .toList();
     }
 
+    /** Rules without paths. One that this release cannot read matches every event, so that its own instance decides. */
+    static RoutingRules ofOtherInstance(Set<String> matches) {
+        try {
+            return new RoutingRules(matches.stream()
+                    .map(match -> new Subscription.Route(match, ""))
+                    .toList());
+        } catch (IllegalArgumentException unreadable) {
+            return ofOtherInstance(Set.of(""));
+        }
+    }
+
     /**
      * Reads a CEL expression over {@code event}, as {@code event.type == "order"}.
      *
@@ -27,6 +39,15 @@ final class RoutingRules {
      */
     static Condition parse(String expression) {
         return Condition.parse(expression, Map.of("event", Condition.Type.JSON), "event.type == \"a\"");
+    }
+
+    /** Whether a route takes the event, if the rules that cannot be evaluated are skipped. */
+    boolean matchesAny(Supplier<byte[]> event) {
+        try {
+            return path(event, true) != null;
+        } catch (IllegalArgumentException failure) {
+            return false;
+        }
     }
 
     /**

@@ -144,7 +144,7 @@ final class Subscriptions implements TopicRegistry {
             update();
             current = changes;
         }
-        askApplication().doOnSuccess(done -> started(current)).subscribe();
+        askApplication().then(Mono.defer(() -> started(current))).subscribe();
     }
 
     /** As in Dapr, subscriptions that have changed come after the others. */
@@ -164,10 +164,7 @@ final class Subscriptions implements TopicRegistry {
                 }
                 current = ++changes;
             }
-            return askApplication().doOnSuccess(done -> {
-                started(current);
-                log();
-            });
+            return askApplication().then(Mono.defer(() -> started(current))).doOnSuccess(done -> log());
         });
     }
 
@@ -175,11 +172,16 @@ final class Subscriptions implements TopicRegistry {
         return context.application().get() != null || !registered.isEmpty();
     }
 
-    private synchronized void started(int change) {
-        if (change == changes && hasSubscriber()) {
-            isStarted = true;
-            update();
+    /** Completes when other instances know the rules. They stay advertised during a stop, so that events wait for the next start. */
+    private synchronized Mono<Void> started(int change) {
+        if (change != changes || !hasSubscriber()) {
+            return Mono.empty();
         }
+        isStarted = true;
+        update();
+        return deliveries
+                .peers()
+                .advertise(active.stream().map(ActiveSubscription::subscription).toList());
     }
 
     /** Also waits for subscriptions that were stopped before. */

@@ -69,6 +69,7 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
     final AtomicInteger questions = new AtomicInteger();
     volatile Mono<Void> delay = Mono.empty();
     volatile boolean cancelled;
+    volatile boolean redelivers = true;
     volatile String full = "";
     volatile int status = 200;
     Telemetry telemetry = Telemetry.none();
@@ -178,12 +179,17 @@ abstract class PubsubFixture implements ComponentFactory, AppChannel {
 
     @Override
     public List<MetadataField> fields() {
-        return List.of();
+        return List.of(MetadataField.string("consumerID"));
     }
 
     @Override
     public MessageBroker create(ComponentContext context) {
         return new MessageBroker() {
+            @Override
+            public boolean redelivers() {
+                return redelivers;
+            }
+
             @Override
             public Mono<Void> publish(BrokerMessage message) {
                 return Mono.fromRunnable(() -> {

@@ -8,6 +8,7 @@ import dev.inlay.message.RandomIds;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.time.TimeSource;
 import java.util.function.Consumer;
@@ -55,6 +56,10 @@ public final class Cluster {
 
     public NameResolver nameResolver() {
         return member.nameResolver();
+    }
+
+    public RuleDirectory ruleDirectory() {
+        return member.ruleDirectory();
     }
 
     /** Sets the listener for the addresses of members that have left or were evicted. */

@@ -4,6 +4,7 @@ import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.MemberPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.Placements;
@@ -30,6 +31,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final Membership membership;
     private final MemberPlacement placement;
     private final MemberResolver resolver;
+    private final MemberRules rules;
 
     private volatile Consumer<PeerAddress> goneListener = address -> {};
     private volatile MemberList list;
@@ -48,6 +50,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         this.membership = new Membership(id, this, lease, time);
         this.placement = Placements.ofMembers(this, pointsPerHost);
         this.resolver = new MemberResolver(membership, joined, time);
+        this.rules = new MemberRules(membership, this.app);
     }
 
     Placement placement() {
@@ -56,6 +59,10 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     NameResolver nameResolver() {
         return resolver;
+    }
+
+    RuleDirectory ruleDirectory() {
+        return rules;
     }
 
     /** Sets the listener for addresses that no member has any more. */
@@ -107,7 +114,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     public MemberDescription describe() {
         PeerAddress address = placement.address();
         return new MemberDescription(
-                app, address, resolver.isServing(), address == null ? Set.of() : placement.hosted());
+                app, address, resolver.isServing(), address == null ? Set.of() : placement.hosted(), rules.own());
     }
 
     @Override
@@ -118,6 +125,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         if (isNew) {
             hosts = next.hosts(app);
             resolver.follow(next);
+            rules.follow(next);
         }
         placement.follow(hosts, next.stillRunning());
         if (isNew) {

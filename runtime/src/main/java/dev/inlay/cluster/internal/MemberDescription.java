@@ -4,11 +4,13 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.internal.RuleDirectory;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param address its internal port; null while that is not open
  * @param isServing whether it accepts calls of its app id
  * @param actorTypes those that it hosts
+ * @param routingRules as a {@link RuleDirectory} has them; empty also for a release that does not advertise them
  */
-record MemberDescription(AppIdentity app, @Nullable PeerAddress address, boolean isServing, Set<String> actorTypes) {
+record MemberDescription(
+        AppIdentity app,
+        @Nullable PeerAddress address,
+        boolean isServing,
+        Set<String> actorTypes,
+        Map<String, Set<String>> routingRules) {
 
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
@@ -36,6 +44,11 @@ record MemberDescription(AppIdentity app, @Nullable PeerAddress address, boolean
         }
         fields.put("serving", isServing);
         fields.put("actorTypes", new TreeSet<>(actorTypes));
+        if (!routingRules.isEmpty()) {
+            Map<String, Set<String>> sorted = new TreeMap<>();
+            routingRules.forEach((key, matches) -> sorted.put(key, new TreeSet<>(matches)));
+            fields.put("routingRules", sorted);
+        }
         return new String(JsonCodec.standard().encode(fields), StandardCharsets.UTF_8);
     }
 
@@ -51,8 +64,23 @@ record MemberDescription(AppIdentity app, @Nullable PeerAddress address, boolean
                     new AppIdentity(appId, namespace),
                     fields.get("address") instanceof String address ? PeerAddress.parse(address) : null,
                     Boolean.TRUE.equals(fields.get("serving")),
-                    types.stream().map(String::valueOf).collect(Collectors.toUnmodifiableSet()));
+                    strings(types),
+                    fields.get("routingRules") instanceof Map<?, ?> rules ? routingRules(rules) : Map.of());
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
+    }
+
+    private static Map<String, Set<String>> routingRules(Map<?, ?> document) {
+        Map<String, Set<String>> rules = new TreeMap<>();
+        document.forEach((key, value) -> {
+            if (value instanceof List<?> matches) {
+                rules.put(String.valueOf(key), strings(matches));
+            }
+        });
+        return rules;
+    }
+
+    private static Set<String> strings(List<?> values) {
+        return values.stream().map(String::valueOf).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -13,8 +13,12 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.lock.LockClient;
 import dev.inlay.pubsub.PublishClient;
+import dev.inlay.pubsub.RawTopicClient;
+import dev.inlay.pubsub.SubscriptionStatus;
+import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.apps.ActuatorClient;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayPostgresAutoConfiguration;
 import dev.inlay.spring.cluster.ShopApplication.Customer;
 import dev.inlay.spring.cluster.ShopApplication.Visit;
@@ -26,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +56,29 @@ class PostgresClusterTests {
     @ImportAutoConfiguration({InlayAutoConfiguration.class, InlayPostgresAutoConfiguration.class})
     static class Worker {}
 
+    /** The old version of an application. */
+    @ImportAutoConfiguration({
+        InlayAutoConfiguration.class,
+        InlayPostgresAutoConfiguration.class,
+        InlayMethodAutoConfiguration.class
+    })
+    static class Billing {
+
+        @Topic(name = "payments", match = "event.data.startsWith('paid')")
+        void paid(String payment) {}
+    }
+
+    /** The new version has one more listener for the topic. */
+    static class BillingWithRefunds extends Billing {
+
+        final Set<String> refunds = ConcurrentHashMap.newKeySet();
+
+        @Topic(name = "payments", match = "event.data.startsWith('refunded')")
+        void refunded(String payment) {
+            refunds.add(payment);
+        }
+    }
+
     private final Deque<ConfigurableApplicationContext> applications = new ArrayDeque<>();
     private EmbeddedPostgres postgres;
 
@@ -70,7 +98,7 @@ class PostgresClusterTests {
 
     private ConfigurableApplicationContext start(Class<?> type, String appId, String instance) {
         applications.push(new SpringApplicationBuilder(type)
-                .web(type == Worker.class ? WebApplicationType.NONE : WebApplicationType.REACTIVE)
+                .web(type == ShopApplication.class ? WebApplicationType.REACTIVE : WebApplicationType.NONE)
                 .registerShutdownHook(false)
                 .run(
                         "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres",
@@ -155,6 +183,29 @@ class PostgresClusterTests {
         assertThat(visitAll(worker)).containsOnly(new Visit("b", 3));
         assertThat(ShopApplication.CALLS).containsExactlyInAnyOrder("event tea", "job", "reminder ann");
         assertThat(home).as("has no local files").isEmptyDirectory();
+    }
+
+    @Test
+    void anOldInstanceLeavesTheEventsOfANewListenerToTheNewInstance() {
+        ConfigurableApplicationContext old = start(Billing.class, "billing", "a");
+        InlayRuntime runtime = old.getBean(InlayRuntime.class);
+        // It stays a member but takes no events, so the old instance gets all of them.
+        start(BillingWithRefunds.class, "billing", "b")
+                .getBean(InlayRuntime.class)
+                .stopInbound()
+                .block(LIMIT);
+
+        Stream.of("refunded tea", "offered tea", "paid tea")
+                .forEach(payment ->
+                        runtime.client(PublishClient.class).blocking().publish("pubsub", "payments", payment));
+
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                        runtime.client(RawTopicClient.class).subscriptions().block(LIMIT))
+                .extracting(SubscriptionStatus::waiting)
+                .containsExactly(1L));
+        old.close();
+        Set<String> refunds = start(BillingWithRefunds.class, "billing", "c").getBean(BillingWithRefunds.class).refunds;
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(refunds).containsExactly("refunded tea"));
     }
 
     @Test

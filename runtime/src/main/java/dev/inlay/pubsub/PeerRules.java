@@ -1,0 +1,123 @@
+package dev.inlay.pubsub;
+
+import dev.inlay.block.BlockContext;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.ComponentMetadata;
+import dev.inlay.peer.internal.RuleDirectory;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Finds the events that only another instance of the application has a route for, as during a rolling deployment.
+ *
+ * <p>Instances advertise their rules, not a fingerprint of them, so that an event that none of them matches is still dropped at once. An
+ * instance never hands back what one of its own rules matches, so two of them cannot pass an event to and fro. Thread-safe.
+ */
+final class PeerRules implements RuleDirectory.User {
+
+    private final BlockContext context;
+    private volatile RuleDirectory directory = RuleDirectory.NONE;
+
+    PeerRules(BlockContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void use(RuleDirectory shared) {
+        directory = shared;
+    }
+
+    /** See {@link RuleDirectory#advertise}. */
+    Mono<Void> advertise(List<Subscription> subscriptions) {
+        Map<String, Set<String>> rules = new HashMap<>();
+        subscriptions.forEach(subscription -> rules.put(key(subscription), matches(subscription)));
+        return directory.advertise(rules);
+    }
+
+    /** Tests whether an event of a subscription should go back to the broker, for another instance. */
+    Predicate<EventEnvelope> handBackTest(Subscription subscription, RoutingRules own) {
+        return new HandBackTest(subscription, own);
+    }
+
+    /** Names the consumer group, too: an instance in another group gets its own copy of each event. */
+    private String key(Subscription subscription) {
+        ComponentHandle<MessageBroker> broker = broker(subscription);
+        String group =
+                broker == null ? "" : group(subscription, broker.context().metadata());
+        return subscription.pubsub() + "/" + subscription.topic() + "/" + group;
+    }
+
+    /** Kafka's and RabbitMQ's own settings override {@code consumerID}. */
+    private String group(Subscription subscription, ComponentMetadata component) {
+        return Stream.of(
+                        subscription.metadata().get("queueName"),
+                        component.find("consumerGroup"),
+                        component.find("consumerID"))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(context.app().appId());
+    }
+
+    private @Nullable ComponentHandle<MessageBroker> broker(Subscription subscription) {
+        return context.components().find(MessageBroker.class, subscription.pubsub());
+    }
+
+    private static Set<String> matches(Subscription subscription) {
+        return subscription.routes().stream().map(Subscription.Route::match).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** @param onlyOfOthers those of the advertised rules that this instance does not have; null if there are none */
+    private record Parsed(
+            Map<String, Set<String>> advertised, @Nullable RoutingRules onlyOfOthers) {}
+
+    private final class HandBackTest implements Predicate<EventEnvelope> {
+
+        private final Subscription subscription;
+        private final RoutingRules own;
+        private volatile Parsed latest = new Parsed(Map.of(), null);
+
+        HandBackTest(Subscription subscription, RoutingRules own) {
+            this.subscription = subscription;
+            this.own = own;
+        }
+
+        @Override
+        public boolean test(EventEnvelope event) {
+            RoutingRules others = onlyOfOthers();
+            if (others == null) {
+                return false;
+            }
+            Supplier<byte[]> json = event::toRoutedJson;
+            return !own.matchesAny(json) && others.matchesAny(json) && redelivers();
+        }
+
+        private @Nullable RoutingRules onlyOfOthers() {
+            Map<String, Set<String>> advertised = directory.ofOthers();
+            Parsed known = latest;
+            if (known.advertised() != advertised) {
+                Set<String> matches = new HashSet<>(advertised.getOrDefault(key(subscription), Set.of()));
+                matches.removeAll(matches(subscription));
+                known = new Parsed(advertised, matches.isEmpty() ? null : RoutingRules.ofOtherInstance(matches));
+                latest = known;
+            }
+            return known.onlyOfOthers();
+        }
+
+        /** Another broker would discard the event, which a dead letter topic can still keep. */
+        private boolean redelivers() {
+            ComponentHandle<MessageBroker> handle = broker(subscription);
+            MessageBroker broker = handle == null ? null : handle.ifReady();
+            return broker == null || broker.redelivers();
+        }
+    }
+}

@@ -141,6 +141,7 @@ final class TestRuntimes implements AutoCloseable {
                 "--spring.main.web-application-type=reactive",
                 "--spring.main.register-shutdown-hook=false",
                 "--inlay.isolated=false",
+                "--HOME=" + applicationFolder,
                 "--inlay.resources-paths=" + manifests,
                 "--inlay.config-paths="
                         + Files.writeString(applicationFolder.resolve("configuration.yaml"), configuration()),

@@ -164,7 +164,7 @@ class OutboxFaultTests {
     private ChildProcess start(Class<?> main, String... arguments) {
         return ChildProcess.start(
                 ChildProcess.javaCommand(JVM, main, arguments),
-                Map.of(),
+                Map.of("HOME", folder.toString()),
                 folder.resolve(main.getSimpleName() + "-" + starts++ + ".log"));
     }
 

@@ -69,6 +69,7 @@ class JobOutboxTests {
                 "--spring.main.banner-mode=off",
                 "--spring.main.lazy-initialization=true",
                 "--inlay.isolated=false",
+                "--HOME=" + folder,
                 "--inlay.pubsub.embedded=false",
                 "--inlay.state.path=" + folder.resolve("state.db"));
         shop = new SpringApplicationBuilder(Application.class)

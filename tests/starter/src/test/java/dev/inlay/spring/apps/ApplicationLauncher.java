@@ -28,6 +28,7 @@ public final class ApplicationLauncher implements AutoCloseable {
                 "--spring.main.banner-mode=off",
                 "--spring.main.register-shutdown-hook=false",
                 "--inlay.isolated=false",
+                "--HOME=" + folder,
                 "--inlay.name-resolution.type=sqlite",
                 "--inlay.name-resolution.configuration.connectionString=" + folder.resolve("registry.db")));
         arguments.addAll(List.of(properties));

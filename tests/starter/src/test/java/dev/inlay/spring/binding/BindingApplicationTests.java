@@ -100,7 +100,11 @@ class BindingApplicationTests {
         return new SpringApplicationBuilder(Application.class, beans)
                 .web(web)
                 .properties(properties)
-                .run("--spring.application.name=orders", "--server.port=0", "--server.address=127.0.0.1");
+                .run(
+                        "--spring.application.name=orders",
+                        "--server.port=0",
+                        "--server.address=127.0.0.1",
+                        "--HOME=" + folder);
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ class SqliteRepositoryTests extends RepositoryRules {
     void start(@TempDir Path folder) {
         properties = new String[] {
             "--inlay.isolated=false",
+            "--HOME=" + folder,
             "--inlay.components.pubsub.type=pubsub.in-memory",
             "--inlay.components.statestore.type=state.sqlite",
             "--inlay.components.statestore.metadata.connectionString=" + folder.resolve("state.db"),

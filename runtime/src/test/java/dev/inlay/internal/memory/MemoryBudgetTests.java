@@ -101,7 +101,7 @@ class MemoryBudgetTests {
     @Test
     void aResponseBodyIsNotReadBeyondItsOwnLimitOrThatOfTheBudget() {
         AtomicInteger read = new AtomicInteger();
-        byte[] part = new byte[(int) MIB];
+        byte[] part = new byte[MIB];
         Flux<ByteBuffer> endless = Flux.<ByteBuffer>generate(sink -> sink.next(ByteBuffer.wrap(part)))
                 .doOnNext(any -> read.incrementAndGet());
 

@@ -30,11 +30,7 @@ import org.springframework.web.reactive.function.client.WebClientResponseExcepti
             "inlay.state.path=target/state.db"
         })
 @TestPropertySource(
-        properties = {
-            "spring.application.name=shipping-service",
-            "spring.main.web-application-type=reactive",
-            "HOME=target"
-        })
+        properties = {"spring.application.name=shipping-service", "spring.main.web-application-type=reactive"})
 class CallTests {
 
     private static final Parcel PARCEL = new Parcel("Berlin", 2);

@@ -8,11 +8,7 @@ import dev.inlay.app.AppHealth;
 import dev.inlay.block.ActorServices;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstances;
-import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
-import dev.inlay.cluster.internal.Cluster;
-import dev.inlay.cluster.internal.ClusterStore;
-import dev.inlay.cluster.internal.SoleScheduler;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
@@ -37,25 +33,18 @@ import dev.inlay.peer.PeerServer;
 import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.RemoteActors;
 import dev.inlay.peer.RemoteApps;
-import dev.inlay.peer.ServiceAddresses;
-import dev.inlay.peer.ServiceConnector;
 import dev.inlay.peer.internal.RuleDirectory;
-import dev.inlay.placement.Placement;
-import dev.inlay.placement.Placements;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.resiliency.ReplaceablePolicies;
 import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.state.ActorStore;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -74,7 +63,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     private final RuntimeOptions options;
     private final ComponentRegistry registry;
-    private final @Nullable Cluster cluster;
+    private final Topology topology;
     private final LoopResources loops;
     private final boolean ownsLoops;
     private final PeerTransport transport;
@@ -119,27 +108,20 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 plan.nameResolver() == null ? null : registry.find(NameResolver.class, plan.nameResolver());
         this.telemetry = builder.effectiveTelemetry();
         this.time = builder.time;
-        this.cluster = builder.cluster == null || !builder.isClusterMember() ? null : cluster(builder.cluster);
-        this.credentials = cluster == null ? builder.credentials : cluster.credentials();
+        this.topology = Topology.of(builder, registry, plan.access().trustDomain(), loops);
+        this.credentials = topology.credentials();
         this.readiness = builder.readiness;
         this.runtimeReady = readiness.part("runtime");
-        // With the application's own keys, a member may have no identity.
-        this.access = cluster == null ? plan.access() : plan.access().requiringIdentity();
-        this.port = new InternalPort(options, builder.environment, nameResolver, cluster);
+        this.access = topology.accessControl(plan.access());
+        this.port = new InternalPort(options, builder.environment, nameResolver, topology);
         this.transport = new PeerTransport(
                 loops, credentials, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
-        if (cluster != null) {
-            cluster.onGone(transport::abort);
-        }
-        NameResolver resolver = cluster != null && nameResolver == null
-                ? cluster.nameResolver()
-                : new DeferredNameResolver(nameResolver);
+        topology.onMemberGone(transport::abort);
         NameResolution resolution = new NameResolution(
-                resolver, builder.time, count -> ThreadLocalRandom.current().nextInt(count));
+topology.nameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current().nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
-        this.scheduler =
-                probing(builder, RuntimeScheduler.create(builder, registry, new ServiceConnector(loops, credentials)));
+        this.scheduler = topology.scheduler();
         this.blocks = BlockInstances.create(
                 plan.blocks(),
                 new BlockContext(
@@ -157,9 +139,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         scheduler,
                         actorServices(builder),
                         options.maxBodySize()));
-        if (cluster != null) {
-            blocks.findClient(RuleDirectory.User.class).ifPresent(user -> user.use(cluster.ruleDirectory()));
-        }
+        blocks.findClient(RuleDirectory.User.class).ifPresent(topology::shareRoutingRules);
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
         this.metadata = new DefaultMetadata(
@@ -167,36 +147,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.proxy = new GrpcProxy(options.app(), () -> channel, transport, resolution, policies, builder.time);
     }
 
-    private Cluster cluster(ClusterSettings settings) {
-        ComponentHandle<ClusterStore> store = Objects.requireNonNull(
-                registry.find(ClusterStore.class, settings.store().name()));
-        return new Cluster(settings, options.app(), plan.access().trustDomain(), store, time);
-    }
-
-    /** A test that controls the time has no second instance, and must not find the probe's timers and writes. */
-    private JobScheduler probing(InlayRuntimes.Builder builder, JobScheduler chosen) {
-        boolean isSole = cluster == null
-                && builder.placement.mode() == ServiceAddresses.Mode.LOCAL
-                && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL;
-        return isSole && builder.probesForSecondInstance && time.equals(TimeSource.system())
-                ? new SoleScheduler(chosen, options.app(), new ActorStore(registry, builder.defaultActorStore), time)
-                : chosen;
-    }
-
-    private @Nullable Placement placement(InlayRuntimes.Builder builder) {
-        return cluster != null
-                ? cluster.placement()
-                : Placements.create(
-                        builder.placement,
-                        options.app(),
-                        new ServiceConnector(loops, credentials),
-                        builder.placementTimeout,
-                        time);
-    }
-
     private ActorServices actorServices(InlayRuntimes.Builder builder) {
         return new ActorServices(
-                placement(builder),
+                topology.placement(),
                 builder.placementTimeout,
                 builder.defaultActorStore,
                 new RemoteActors(options.app(), transport, builder.codec, options.maxBodySize()),
@@ -259,7 +212,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
         return Mono.fromRunnable(port::reserve)
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(Mono.fromRunnable(this::startScheduler), registry.start(), transport.prepare()))
-                .then(inCluster(Cluster::join))
+                .then(topology.join())
                 .doOnError(failure -> port.release())
                 .doOnSuccess(done -> {
                     started = true;
@@ -276,10 +229,6 @@ final class DefaultInlayRuntime implements InlayRuntime {
         if (isSchedulerStarted.compareAndSet(false, true)) {
             scheduler.start();
         }
-    }
-
-    private Mono<Void> inCluster(Function<Cluster, Mono<Void>> step) {
-        return cluster == null ? Mono.empty() : step.apply(cluster);
     }
 
     @Override
@@ -350,7 +299,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 // stopped.
                 .doOnTerminate(() -> channel = null)
                 .then(scheduler.close())
-                .then(inCluster(Cluster::leave))
+                .then(topology.leave())
                 .then(registry.close())
                 .then(Mono.defer(blocks::close))
                 .then(Mono.<Void>fromRunnable(transport::close).subscribeOn(Schedulers.boundedElastic()))
@@ -411,12 +360,12 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public @Nullable ClusterStatus clusterStatus() {
-        return cluster == null ? null : cluster.status();
+        return topology.clusterStatus();
     }
 
     @Override
     public @Nullable String secondInstanceWarning() {
-        return scheduler instanceof SoleScheduler sole ? sole.secondInstanceWarning() : null;
+        return topology.secondInstanceWarning();
     }
 
     @Override

@@ -111,9 +111,13 @@ public final class InlayRuntimes {
             this.options = options;
         }
 
+        /**
+         * Replaces the system's clock and scheduler, for a test. The runtime then does not look for {@linkplain
+         * InlayRuntime#secondInstanceWarning a second instance}, so that the test finds neither the timers nor the writes of that search.
+         */
         public Builder time(TimeSource source) {
             time = source;
-            return this;
+            return withoutSecondInstanceProbe();
         }
 
         /** The event loops to use, also for connections to Redis; the caller closes them. By default the runtime has its own. */

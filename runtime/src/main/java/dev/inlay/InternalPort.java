@@ -1,6 +1,5 @@
 package dev.inlay;
 
-import dev.inlay.cluster.internal.Cluster;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.peer.HostAddress;
 import dev.inlay.peer.NameResolver;
@@ -24,7 +23,7 @@ final class InternalPort {
     private final RuntimeOptions options;
     private final HostAddress host;
     private final @Nullable ComponentHandle<NameResolver> nameResolver;
-    private final @Nullable Cluster cluster;
+    private final Topology topology;
     private final ReservedPort reserved = new ReservedPort();
     private final AtomicReference<@Nullable Serving> serving = new AtomicReference<>();
 
@@ -36,10 +35,10 @@ final class InternalPort {
             RuntimeOptions options,
             UnaryOperator<@Nullable String> environment,
             @Nullable ComponentHandle<NameResolver> nameResolver,
-            @Nullable Cluster cluster) {
+            Topology topology) {
         this.options = options;
         this.nameResolver = nameResolver;
-        this.cluster = cluster;
+        this.topology = topology;
         this.host = HostAddress.find(name -> name.equals(HostAddress.HOST_IP_VARIABLE)
                 ? configuredAddress(options, environment)
                 : environment.apply(name));
@@ -103,7 +102,7 @@ final class InternalPort {
      * @param opened is called between the two
      */
     Mono<Void> open(Function<InetSocketAddress, PeerServer> servers, Runnable opened) {
-        return inCluster(Cluster::join).then(Mono.defer(() -> {
+        return topology.join().then(Mono.defer(() -> {
             PeerServer server = servers.apply(listenAddress());
             release();
             return server.start().flatMap(port -> {
@@ -117,7 +116,7 @@ final class InternalPort {
     }
 
     private Mono<Void> register(PeerAddress address) {
-        return inCluster(members -> members.nameResolver().register(options.app(), address))
+        return topology.register(address)
                 .then(
                         nameResolver == null
                                 ? Mono.empty()
@@ -135,8 +134,7 @@ final class InternalPort {
         Serving open = serving.getAndSet(null);
         if (open != null) {
             closing.run();
-            closed = Mono.when(unregister(), inCluster(members -> members.nameResolver()
-                            .unregister()))
+            closed = Mono.when(unregister(), topology.unregister())
                     .then(open.server().stop(options.gracePeriod()))
                     .cache();
         }
@@ -152,9 +150,5 @@ final class InternalPort {
                             "{} could not be unregistered from name resolution: {}", options.app(), error.getMessage());
                     return Mono.empty();
                 });
-    }
-
-    private Mono<Void> inCluster(Function<Cluster, Mono<Void>> step) {
-        return cluster == null ? Mono.empty() : step.apply(cluster);
     }
 }

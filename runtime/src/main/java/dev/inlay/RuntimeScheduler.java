@@ -2,7 +2,6 @@ package dev.inlay;
 
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.internal.ApplicationJobs;
-import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.job.JobSchedulers;
@@ -11,9 +10,8 @@ import dev.inlay.job.internal.move.SchedulerMoves;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
-import java.util.Objects;
 
-/** Chooses who keeps the jobs and reminders of a runtime. */
+/** Creates the scheduler of an instance that is no member of a cluster. It takes over the jobs that an earlier topology has left. */
 final class RuntimeScheduler {
 
     private RuntimeScheduler() {}
@@ -22,17 +20,7 @@ final class RuntimeScheduler {
         AppIdentity app = builder.options.app();
         ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         ClusterSettings cluster = builder.cluster;
-        FormerCluster former = null;
-        if (cluster != null) {
-            ApplicationJobs jobs = new ApplicationJobs(
-                    Objects.requireNonNull(
-                            registry.find(ClusterStore.class, cluster.store().name())),
-                    app);
-            if (builder.isClusterMember()) {
-                return jobs.scheduler(store, cluster.lease(), builder.options.gracePeriod(), builder.time);
-            }
-            former = jobs.asSource();
-        }
+        FormerCluster former = cluster == null ? null : new ApplicationJobs(ClusterTopology.store(cluster, registry), app).asSource();
         JobScheduler own =
                 JobSchedulers.create(builder.scheduler, app, store, connector, builder.readiness, builder.time);
         return SchedulerMoves.to(own, builder.scheduler, builder.schedulerFile, former, app, store, builder.time);

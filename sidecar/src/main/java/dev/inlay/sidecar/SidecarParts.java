@@ -72,7 +72,6 @@ record SidecarParts(
         TimeSource time = context.time;
         UnaryOperator<@Nullable String> environment = context.environment;
         InlayRuntimes.Builder builder = InlayRuntimes.builder(options.runtime())
-                .time(time)
                 .schedulerFile(environment.apply("INLAY_RUN_SCHEDULER_FILE"))
                 .environment(environment)
                 .readiness(context.readiness)

@@ -1,0 +1,103 @@
+package dev.inlay;
+
+import dev.inlay.access.AccessControl;
+import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.ApplicationJobs;
+import dev.inlay.cluster.internal.Cluster;
+import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.ComponentRegistry;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.internal.RuleDirectory;
+import dev.inlay.placement.Placement;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.state.ActorStore;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** A member of a cluster whose database has the member list, the keys and the jobs. */
+final class ClusterTopology implements Topology {
+
+    private final AppIdentity app;
+    private final Cluster cluster;
+    private final JobScheduler scheduler;
+
+    ClusterTopology(InlayRuntimes.Builder builder, ClusterSettings settings, ComponentRegistry registry, String trustDomain) {
+        ComponentHandle<ClusterStore> store = store(settings, registry);
+        this.app = builder.options.app();
+        this.cluster = new Cluster(settings, app, trustDomain, store, builder.time);
+        this.scheduler = new ApplicationJobs(store, app)
+                .scheduler(new ActorStore(registry, builder.defaultActorStore), settings.lease(), builder.options.gracePeriod(), builder.time);
+    }
+
+    static ComponentHandle<ClusterStore> store(ClusterSettings settings, ComponentRegistry registry) {
+        return Objects.requireNonNull(registry.find(ClusterStore.class, settings.store().name()));
+    }
+
+    @Override
+    public Placement placement() {
+        return cluster.placement();
+    }
+
+    @Override
+    public JobScheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public PeerCredentials credentials() {
+        return cluster.credentials();
+    }
+
+    @Override
+    public NameResolver nameResolver(@Nullable ComponentHandle<NameResolver> configured) {
+        return configured == null ? cluster.nameResolver() : Topology.super.nameResolver(configured);
+    }
+
+    /** With the application's own keys, a member may have no identity. */
+    @Override
+    public AccessControl accessControl(AccessControl configured) {
+        return configured.requiringIdentity();
+    }
+
+    @Override
+    public Mono<Void> join() {
+        return cluster.join();
+    }
+
+    @Override
+    public Mono<Void> register(PeerAddress address) {
+        return cluster.nameResolver().register(app, address);
+    }
+
+    @Override
+    public Mono<Void> unregister() {
+        return cluster.nameResolver().unregister();
+    }
+
+    @Override
+    public Mono<Void> leave() {
+        return cluster.leave();
+    }
+
+    @Override
+    public void onMemberGone(Consumer<PeerAddress> listener) {
+        cluster.onGone(listener);
+    }
+
+    @Override
+    public void shareRoutingRules(RuleDirectory.User subscriptions) {
+        subscriptions.use(cluster.ruleDirectory());
+    }
+
+    @Override
+    public ClusterStatus clusterStatus() {
+        return cluster.status();
+    }
+}

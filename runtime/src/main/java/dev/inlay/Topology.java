@@ -1,0 +1,93 @@
+package dev.inlay;
+
+import dev.inlay.access.AccessControl;
+import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.ComponentRegistry;
+import dev.inlay.peer.NameResolver;
+import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.ServiceAddresses;
+import dev.inlay.peer.ServiceConnector;
+import dev.inlay.peer.internal.RuleDirectory;
+import dev.inlay.placement.Placement;
+import dev.inlay.scheduler.JobScheduler;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.netty.resources.LoopResources;
+
+/**
+ * How an instance works together with others: not at all, in a cluster through a database, or under a control plane. It provides the parts
+ * of the runtime that differ among these. The default methods are those of an instance that is in no member list. Thread-safe.
+ */
+sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPlaneTopology {
+
+    /** Chooses the topology, and creates its parts without connecting to anything. */
+    static Topology of(InlayRuntimes.Builder builder, ComponentRegistry registry, String trustDomain, LoopResources loops) {
+        ClusterSettings cluster = builder.cluster;
+        if (cluster != null && builder.isClusterMember()) {
+            return new ClusterTopology(builder, cluster, registry, trustDomain);
+        }
+        ServiceConnector connector = new ServiceConnector(loops, builder.credentials);
+        return builder.placement.mode() == ServiceAddresses.Mode.LOCAL && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL
+                ? new StandaloneTopology(builder, registry, connector)
+                : new ControlPlaneTopology(builder, registry, connector);
+    }
+
+    /** Null if actors are disabled. */
+    @Nullable Placement placement();
+
+    /** Stores and triggers jobs and reminders. */
+    JobScheduler scheduler();
+
+    /** For the internal port and for calls of other instances. */
+    PeerCredentials credentials();
+
+    /** @param configured the component that the Configuration names; null for none */
+    default NameResolver nameResolver(@Nullable ComponentHandle<NameResolver> configured) {
+        return new DeferredNameResolver(configured);
+    }
+
+    /** The access control of the internal port. */
+    default AccessControl accessControl(AccessControl configured) {
+        return configured;
+    }
+
+    /** Completes when the {@link #credentials} can be used. Can be called again. */
+    default Mono<Void> join() {
+        return Mono.empty();
+    }
+
+    /** Tells the other members that the internal port is open. */
+    default Mono<Void> register(PeerAddress address) {
+        return Mono.empty();
+    }
+
+    /** Tells the other members that the internal port is about to close. */
+    default Mono<Void> unregister() {
+        return Mono.empty();
+    }
+
+    /** Must be called while the components are open. Never fails. */
+    default Mono<Void> leave() {
+        return Mono.empty();
+    }
+
+    /** Sets the listener for the addresses of members that have left or were evicted. */
+    default void onMemberGone(Consumer<PeerAddress> listener) {}
+
+    /** Gives the subscriptions access to the routing rules of the other members. */
+    default void shareRoutingRules(RuleDirectory.User subscriptions) {}
+
+    /** As {@link InlayRuntime#clusterStatus}. */
+    default @Nullable ClusterStatus clusterStatus() {
+        return null;
+    }
+
+    /** As {@link InlayRuntime#secondInstanceWarning}. */
+    default @Nullable String secondInstanceWarning() {
+        return null;
+    }
+}

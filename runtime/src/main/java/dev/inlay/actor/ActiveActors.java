@@ -124,7 +124,9 @@ final class ActiveActors {
             try {
                 place = actor.calls().enter(call.chain(), call.isReadOnly());
             } catch (CallQueue.ClosedException e) {
-                return movedAfterEnd(actor);
+                // The deactivation waits for the running turn, so a call of that turn must not wait for the deactivation.
+                String cycle = cycle(actor, call.callers());
+                return cycle == null ? movedAfterEnd(actor) : Mono.error(InlayException.of(ActorError.CALL_CYCLE, cycle));
             }
             if (!isHere.getAsBoolean()) {
                 place.end();
@@ -149,7 +151,7 @@ final class ActiveActors {
     }
 
     /** Describes the calls from a running turn of the actor back to it; null if none of its turns is among the callers. */
-    private static @Nullable String cycle(ActiveActor actor, TurnChain callers) {
+    static @Nullable String cycle(ActiveActor actor, TurnChain callers) {
         for (int i = 0; i < callers.links().size(); i++) {
             if (actor.turn(callers.links().get(i).turnId()) != null) {
                 return callers.describe(i, actor.key());
@@ -281,11 +283,13 @@ final class ActiveActors {
     /**
      * Deactivates the actors that belong to other instances. Completes when their calls have ended and they are deactivated, or
      * {@link #moveTimeout} is over. Never fails.
+     *
+     * @param mayStay whether placement waits for an actor, so that its drain timeout does not apply
      */
-    Mono<Void> deactivateMoved(Predicate<ActorKey> hasMoved) {
+    Mono<Void> deactivateMoved(Predicate<ActorKey> hasMoved, Predicate<ActiveActor> mayStay) {
         return Mono.defer(() -> deactivateMoved(actors.values().stream()
                 .filter(actor -> hasMoved.test(actor.key()))
-                .toList()));
+                .toList(), mayStay));
     }
 
     /** Deactivates all actors at once, because other instances may run them already. Cancels their calls. Never fails. */
@@ -293,20 +297,23 @@ final class ActiveActors {
         return Mono.defer(() -> {
             List<ActiveActor> all = all();
             // First closed, so that waiting calls are not cancelled, but made where the actor is then.
-            Mono<Void> moved = deactivateMoved(all);
+            Mono<Void> moved = deactivateMoved(all, actor -> false);
             all.forEach(actor -> actor.cancelCalls(new CancelledException()));
             return moved;
         });
     }
 
-    private Mono<Void> deactivateMoved(List<ActiveActor> moved) {
+    private Mono<Void> deactivateMoved(List<ActiveActor> moved, Predicate<ActiveActor> mayStay) {
         deactivations.begin(moved, actor -> {
             listener.actorMoved(actor.key().type());
             return actor.settings().drainTimeout();
-        });
+        }, mayStay);
         Mono<Void> end = forAll(moved, ActiveActor::end);
         Mono<Void> callsEnd = forAll(moved, actor -> actor.calls().close());
-        Mono<Void> timeout = Mono.when(callsEnd, Mono.delay(moveTimeout, time.scheduler()))
+        Mono<Long> delay = Mono.delay(moveTimeout, time.scheduler());
+        // A long turn must not use up the time for the deactivation, or that would overlap with the next activation.
+        Mono<Long> afterCalls = Mono.defer(() -> moved.stream().anyMatch(mayStay) ? delay : Mono.empty());
+        Mono<Void> timeout = Mono.when(callsEnd.then(afterCalls), delay)
                 .doOnSuccess(
                         late -> LOG.warn(
                                 "The application is still deactivating actors that have moved. Other instances may start them now"));
@@ -329,7 +336,7 @@ final class ActiveActors {
 
     /** Deactivates each actor when its calls in progress have ended. They have this time in place of the drain timeout. */
     void deactivateAll(Duration timeout) {
-        deactivations.begin(all(), actor -> timeout);
+        deactivations.begin(all(), actor -> timeout, actor -> false);
     }
 
     /** Completes when the calls have ended that run or wait now. Later calls are still made. Never fails. */

@@ -49,7 +49,7 @@ public @interface Actor {
     String idleTimeout() default "";
 
     /**
-     * How long calls in progress may take when actors move to another instance, as {@code 5s}. Dapr's default is {@code 2s}.
+     * How long calls in progress may take when actors move away from an instance that stops, as {@code 5s}. Dapr's default is {@code 2s}.
      */
     String drainTimeout() default "";
 

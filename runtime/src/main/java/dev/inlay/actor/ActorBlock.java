@@ -15,9 +15,6 @@ import dev.inlay.state.ActorStateAccess;
 import dev.inlay.state.ActorStore;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -64,8 +61,6 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
             this.context = context;
             Placement configured = context.actors().placement();
             this.placement = configured == null ? DisabledPlacement.INSTANCE : configured;
-            placement.onMove(new Moves());
-            placement.onRestart(this::deactivateAfterCalls);
             ActorStates states = new ActorStates(
                     context.app(),
                     new ActorStateAccess(
@@ -82,6 +77,8 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     hosting.placementTimeout(),
                     Eviction.defaultBudget(),
                     context.time());
+            placement.onMove(new ActorMoves(placement, hosting, active, context.time()));
+            placement.onRestart(this::deactivateAfterCalls);
             this.fences = new FenceUpkeep(active, states, context.time());
             this.router = new ActorRouter(
                     placement,
@@ -132,30 +129,6 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
         public Mono<Void> startInbound() {
             fences.start();
             return hosting.start();
-        }
-
-        private final class Moves implements Placement.MoveListener {
-
-            @Override
-            public Mono<Void> moved(Set<String> types, boolean isConnected) {
-                return isConnected
-                        ? active.deactivateMoved(actor -> types.contains(actor.type()) && hasMoved(actor))
-                        : active.cancelAll();
-            }
-
-            @Override
-            public @Nullable Set<Map.Entry<String, String>> draining(int limit) {
-                Set<Map.Entry<String, String>> actors = active.keys()
-                        .filter(this::hasMoved)
-                        .limit(limit + 1L)
-                        .map(actor -> Map.entry(actor.type(), actor.id()))
-                        .collect(Collectors.toSet());
-                return actors.size() > limit ? null : actors;
-            }
-
-            private boolean hasMoved(ActorKey actor) {
-                return !placement.belongsHere(actor.type(), actor.id());
-            }
         }
 
         private void deactivateAfterCalls() {

@@ -72,6 +72,7 @@ final class ActorRouter implements IncomingActorCalls {
     private final Placement placement;
     private final ActorApplications applications;
     private final ActiveActors actors;
+    private final NestedCalls nested;
     private final OutgoingActorCalls remote;
     private final ResiliencyPolicies policies;
     private final Telemetry telemetry;
@@ -123,6 +124,7 @@ final class ActorRouter implements IncomingActorCalls {
         this.placement = placement;
         this.applications = new ActorApplications(placement, ownAppId);
         this.actors = actors;
+        this.nested = new NestedCalls(placement, actors, remote);
         this.remote = remote;
         this.policies = policies;
         this.telemetry = telemetry;
@@ -143,7 +145,7 @@ final class ActorRouter implements IncomingActorCalls {
     private Mono<InvokeResponse> attempt(Target target, InvokeRequest request, RefCountedPermit permit) {
         ActorKey actor = target.actor();
         long start = time.nanoTime();
-        return route(target, isHere -> callHere(actor, request, isHere, permit), there -> remote.invoke(
+        return routeCall(target, request, permit, there -> remote.invoke(
                         there.address(), there.appId(), actor.type(), actor.id(), request)
                 .onErrorResume(
                         PeerException.class,
@@ -198,7 +200,7 @@ final class ActorRouter implements IncomingActorCalls {
                 .doOnError(error -> isLocal.set(!(error instanceof ActorMovedException)));
         return withRetries(
                         actor,
-                        () -> route(applications.target(actor, MessageHeaders.empty()), here, there -> remote.remind(
+                        () -> route(applications.target(actor, MessageHeaders.empty()), () -> null, here, there -> remote.remind(
                                         there.address(), there.appId(), message(actor, reminder))
                                 .thenReturn(ActorHost.TriggerResult.CONTINUE)
                                 .onErrorResume(
@@ -275,34 +277,52 @@ final class ActorRouter implements IncomingActorCalls {
 
     private boolean hasNotArrived(Throwable error) {
         if (error instanceof PeerException failure) {
-            String message = String.valueOf(failure.getMessage());
-            return failure.isRetryable() || message.endsWith(MOVED) || message.endsWith(": placement is disseminating");
+            return isRefused(failure);
         }
         return error instanceof InlayException known
                 && known.code() == ActorError.NO_ADDRESS
                 && canAppear.getAsBoolean();
     }
 
-    /** Routes what was meant for this instance. */
+    /** Whether another instance has certainly not passed a call to its actor. */
+    static boolean isRefused(PeerException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return failure.isRetryable() || message.endsWith(MOVED) || message.endsWith(": placement is disseminating");
+    }
+
+    /** Routes a reminder or timer that was meant for this instance. */
     private <T> Mono<T> routeHere(ActorKey actor, Function<BooleanSupplier, Mono<T>> here) {
-        return route(
-                new Target(actor, null),
-                here,
-                elsewhere -> Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED)));
+        return route(new Target(actor, null), () -> null, here, ActorRouter::refuse);
+    }
+
+    private static <T> Mono<T> refuse(ActorLocation elsewhere) {
+        return Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED));
+    }
+
+    private Mono<InvokeResponse> routeCall(
+            Target target, InvokeRequest request, RefCountedPermit permit, Function<ActorLocation, Mono<InvokeResponse>> there) {
+        Function<BooleanSupplier, Mono<InvokeResponse>> here = isHere -> callHere(target.actor(), request, isHere, permit);
+        return route(target, () -> nested.call(target.actor(), request, here), here, there);
     }
 
     /**
      * Finds the actor, and calls it there.
      *
+     * @param asNested as {@link NestedCalls#call}
      * @param here is called with a condition that is false as soon as the actor may have moved
      */
     private <T> Mono<T> route(
-            Target target, Function<BooleanSupplier, Mono<T>> here, Function<ActorLocation, Mono<T>> there) {
+            Target target, Supplier<@Nullable Mono<T>> asNested, Function<BooleanSupplier, Mono<T>> here, Function<ActorLocation, Mono<T>> there) {
         ActorKey actor = target.actor();
         return Mono.defer(() -> {
                     int epoch = placement.epoch();
                     String type = applications.placedType(target);
                     ActorLocation location = placement.find(type, actor.id());
+                    boolean isLocal = location != null && location.isLocal();
+                    Mono<T> nestedCall = isLocal || applications.isForeign(target) ? null : asNested.get();
+                    if (nestedCall != null) {
+                        return nestedCall.switchIfEmpty(Mono.defer(() -> routeAgain(epoch)));
+                    }
                     if (location == null) {
                         return Handoff.fromCaller(placement.locate(type, actor.id()), time.detachedScheduler())
                                 .switchIfEmpty(Mono.error(() -> applications.noHost(target)))
@@ -311,13 +331,19 @@ final class ActorRouter implements IncomingActorCalls {
                     if (!target.accepts(location)) {
                         return Mono.<T>error(applications.noHost(target));
                     }
-                    if (location.isLocal() && !actors.hosts(actor.type())) {
+                    if (isLocal && !actors.hosts(actor.type())) {
                         // The application has just withdrawn the type, and placement does not know it yet.
-                        return nextAttempt().then(Mono.error(ActorMovedException::new));
+                        return routeAgain(epoch);
                     }
-                    return location.isLocal() ? here.apply(() -> placement.epoch() == epoch) : there.apply(location);
+                    return isLocal ? here.apply(() -> placement.epoch() == epoch) : there.apply(location);
                 })
-                .onErrorResume(ActorMovedException.class, moved -> route(target, here, there));
+                .onErrorResume(ActorMovedException.class, moved -> route(target, asNested, here, there));
+    }
+
+    /** Waits for the next attempt, unless placement has changed since this epoch. */
+    private <T> Mono<T> routeAgain(int epoch) {
+        Mono<Void> next = nextAttempt();
+        return (placement.epoch() == epoch ? next : Mono.<Void>empty()).then(Mono.error(ActorMovedException::new));
     }
 
     private Mono<InvokeResponse> callHere(
@@ -409,7 +435,7 @@ final class ActorRouter implements IncomingActorCalls {
     public Mono<InvokeResponse> invoke(String type, String id, InvokeRequest request) {
         ActorKey actor = new ActorKey(type, id);
         return telemetry.observeReceivedActorCall(type, id, request, traced -> admitted(
-                        actor, traced, permit -> routeHere(actor, isHere -> callHere(actor, traced, isHere, permit)))
+                        actor, traced, permit -> routeCall(new Target(actor, null), traced, permit, ActorRouter::refuse))
                 .onErrorMap(ActorRouter::failed));
     }
 

@@ -124,7 +124,7 @@ final class CallQueue {
      * @throws TooDeepException if too many calls of the chain are running
      */
     synchronized Call enter(@Nullable String chain, boolean isReadOnly) {
-        int depth = chain == null || chains == null ? 0 : chains.getOrDefault(chain, 0);
+        int depth = depth(chain);
         // The deactivation waits for the running chain, which waits for this call.
         if (isClosed && depth == 0) {
             throw new ClosedException();
@@ -143,6 +143,11 @@ final class CallQueue {
             waiting.add(call);
         }
         return call;
+    }
+
+    /** How many calls of this chain are running. */
+    synchronized int depth(@Nullable String chain) {
+        return chain == null || chains == null ? 0 : chains.getOrDefault(chain, 0);
     }
 
     private void started(Call call) {

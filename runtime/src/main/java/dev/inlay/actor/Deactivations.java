@@ -7,8 +7,10 @@ import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
@@ -25,6 +27,8 @@ final class Deactivations {
 
     /** How many actors the application deactivates at a time. With all at once, an application with many actors would time out. */
     private static final int MAX_CONCURRENCY = 128;
+
+    private static final Duration STAY_CHECK_INTERVAL = Duration.ofMillis(250);
 
     private final Consumer<ActiveActor> onEnd;
     private final ActorListener listener;
@@ -48,15 +52,18 @@ final class Deactivations {
      * of the actor's type.
      */
     void begin(List<ActiveActor> ending) {
-        begin(ending, actor -> actor.settings().drainTimeout());
+        begin(ending, actor -> actor.settings().drainTimeout(), actor -> false);
     }
 
-    /** @param drainTimeout is called once for each actor that is not being deactivated already */
-    void begin(List<ActiveActor> ending, Function<ActiveActor, Duration> drainTimeout) {
+    /**
+     * @param drainTimeout is called once for each actor that is not being deactivated already
+     * @param mayStay whether the calls of an actor may continue although its drain timeout has passed; asked repeatedly
+     */
+    void begin(List<ActiveActor> ending, Function<ActiveActor, Duration> drainTimeout, Predicate<ActiveActor> mayStay) {
         Flux<ActiveActor> drained = Flux.create(sink -> forAll(
                         ending,
                         actor -> Mono.defer(() -> actor.beginDeactivation()
-                                ? drain(actor, drainTimeout.apply(actor)).doOnSuccess(ended -> endOrQueue(actor, sink))
+                                ? drain(actor, deadline(drainTimeout.apply(actor), () -> mayStay.test(actor))).doOnSuccess(ended -> endOrQueue(actor, sink))
                                 : Mono.empty()))
                 .subscribe(null, sink::error, sink::complete));
         drained.flatMap(this::endOnce, MAX_CONCURRENCY).subscribe();
@@ -82,17 +89,23 @@ final class Deactivations {
         }
     }
 
-    private Mono<Void> drain(ActiveActor actor, Duration drainTimeout) {
+    private Mono<Long> deadline(Duration drainTimeout, BooleanSupplier mayStay) {
+        return Mono.delay(drainTimeout, time.scheduler())
+                .flatMap(passed -> mayStay.getAsBoolean()
+                        ? Mono.delay(STAY_CHECK_INTERVAL, time.scheduler()).repeat(mayStay).last()
+                        : Mono.just(passed));
+    }
+
+    private Mono<Void> drain(ActiveActor actor, Mono<Long> deadline) {
         actor.closeTimers();
         Mono<Void> callsEnd = actor.calls().close();
         actor.releaseHold();
         return callsEnd.timeout(
-                drainTimeout,
+                deadline,
                 Mono.defer(() -> {
                     actor.cancelCalls(new ActiveActors.CancelledException());
                     return callsEnd;
-                }),
-                time.scheduler());
+                }));
     }
 
     private Mono<Void> endOnce(ActiveActor actor) {

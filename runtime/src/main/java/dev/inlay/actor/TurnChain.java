@@ -57,6 +57,11 @@ record TurnChain(List<Link> links) {
         return encoded.length() <= MAX_NAME_LENGTH ? encoded : encoded.substring(0, MAX_NAME_LENGTH) + "...";
     }
 
+    /** Whether one of the turns may be of this actor. Long names are shortened, so it is not certain. */
+    boolean names(ActorKey actor) {
+        return !links.isEmpty() && links.stream().map(Link::actor).anyMatch(nameOf(actor)::equals);
+    }
+
     /** The id of the turn that has made the request; null if it is not known. */
     @Nullable String lastTurnId() {
         return links.isEmpty() ? null : links.get(links.size() - 1).turnId();

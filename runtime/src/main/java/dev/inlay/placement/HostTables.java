@@ -66,6 +66,12 @@ final class HostTables {
         return hosts == null ? null : hosts.hosts().get(hosts.ring().owner(id));
     }
 
+    /** The host with this name; null if it does not host the type. */
+    @Nullable ActorLocation host(String type, String name) {
+        TypeHosts hosts = types.get(type);
+        return hosts == null ? null : hosts.hosts().get(name);
+    }
+
     /** Whether an actor belongs to this instance. */
     boolean isLocal(String type, String id) {
         ActorLocation location = find(type, id);

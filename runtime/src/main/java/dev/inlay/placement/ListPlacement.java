@@ -78,6 +78,17 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
         return isDrained.get() ? Set.of() : listener().draining(limit);
     }
 
+    /** The members wait for each other without a timeout, as long as they renew their leases. */
+    @Override
+    public boolean canWaitForTurns() {
+        return true;
+    }
+
+    @Override
+    @Nullable String drainingHostName(String type, String id) {
+        return member.drainingHost(type, id);
+    }
+
     @Override
     public void lapse() {
         source = null;

@@ -23,6 +23,11 @@ public interface MemberPlacement extends Placement {
 
         /** Publishes the address and the types. Completes when all members know them, or when that takes too long. */
         Mono<Void> announce();
+
+        /** The address of the member that reports this actor as draining; null if none does. */
+        default @Nullable String drainingHost(String type, String id) {
+            return null;
+        }
     }
 
     /** The internal port; null until it is open. */

@@ -66,6 +66,19 @@ public interface Placement {
         return Duration.ZERO;
     }
 
+    /**
+     * Whether an actor that has moved away may finish its turn here, however long that takes. That is so while its new host waits only for
+     * this actor, and nobody disconnects this instance for the delay. The result can change at any time.
+     */
+    default boolean canWaitForTurns() {
+        return false;
+    }
+
+    /** The other host of its type that still runs an actor that belongs to this instance; null if none has reported that. */
+    default @Nullable ActorLocation drainingHost(String type, String id) {
+        return null;
+    }
+
     /** Whether other instances can host actors, too. */
     default boolean isShared() {
         return true;

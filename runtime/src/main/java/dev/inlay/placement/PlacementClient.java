@@ -163,6 +163,18 @@ public final class PlacementClient extends TablePlacement {
     }
 
     @Override
+    public boolean canWaitForTurns() {
+        PlacementSession open = session;
+        return open != null && open.canWaitForTurns();
+    }
+
+    @Override
+    @Nullable String drainingHostName(String type, String id) {
+        PlacementSession open = session;
+        return open == null ? null : open.drainingHost(type, id);
+    }
+
+    @Override
     public Mono<Void> close() {
         return Mono.defer(() -> {
             connecting.dispose();

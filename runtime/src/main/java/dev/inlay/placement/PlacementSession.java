@@ -1,5 +1,6 @@
 package dev.inlay.placement;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** One connection to a placement service. */
@@ -10,4 +11,14 @@ interface PlacementSession {
 
     /** Sends the types that this instance hosts. */
     void report();
+
+    /** As {@link Placement#canWaitForTurns}. */
+    default boolean canWaitForTurns() {
+        return false;
+    }
+
+    /** The name of the host that reports this actor as draining; null if none does. */
+    default @Nullable String drainingHost(String type, String id) {
+        return null;
+    }
 }

@@ -23,6 +23,9 @@ abstract class TablePlacement implements Placement {
     /** Publishes the hosted types, which have just been set to these. Completes as {@link #host} does. */
     abstract Mono<Void> announce(Set<String> types);
 
+    /** The name of the {@link #drainingHost} in the tables. */
+    abstract @Nullable String drainingHostName(String type, String id);
+
     final Set<String> hostedTypes() {
         return hosted;
     }
@@ -77,6 +80,12 @@ abstract class TablePlacement implements Placement {
     @Override
     public boolean belongsHere(String type, String id) {
         return directory.view().belongsHere(type, id);
+    }
+
+    @Override
+    public @Nullable ActorLocation drainingHost(String type, String id) {
+        String name = drainingHostName(type, id);
+        return name == null ? null : directory.view().tables().host(type, name);
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -56,6 +57,8 @@ final class VersionedSession implements PlacementSession {
     private long acknowledged;
     private long followed;
     private @Nullable Draining draining;
+    private volatile boolean isReportTooLarge;
+    private volatile boolean serviceWaitsForDraining;
 
     /** The latest assignment. Used only by the stream, like the next two. */
     private HostTables tables = HostTables.EMPTY;
@@ -63,7 +66,7 @@ final class VersionedSession implements PlacementSession {
     private HeldActorRules held = new HeldActorRules(List.of());
 
     /** What other hosts have reported for its version. */
-    private final Map<String, Set<Map.Entry<String, String>>> othersDraining = new HashMap<>();
+    private final Map<String, Set<Map.Entry<String, String>>> othersDraining = new ConcurrentHashMap<>();
 
     /** All that this instance has hosted during the session. Actors of types that it does not host any more may still be ending. */
     private final Set<String> localTypes = new HashSet<>();
@@ -98,8 +101,9 @@ final class VersionedSession implements PlacementSession {
     public synchronized void report() {
         renewals.put(++lastRenewal, time.nanoTime());
         HostStatus.Builder status = HostStatus.newBuilder();
-        if (draining != null && draining.getVersion() > acknowledged) {
-            status.setDraining(draining);
+        Draining pending = pendingReport();
+        if (pending != null) {
+            status.setDraining(pending);
         }
         messages.tryEmitNext(status.setName(member.self().toString())
                 .setAppId(member.app().appId())
@@ -110,6 +114,25 @@ final class VersionedSession implements PlacementSession {
                 .build());
         long pause = lease.dividedBy(RENEWALS_PER_LEASE).toNanos();
         nextRenewal.update(time.scheduler().schedule(this::report, pause, TimeUnit.NANOSECONDS));
+    }
+
+    private synchronized @Nullable Draining pendingReport() {
+        return draining != null && draining.getVersion() > acknowledged ? draining : null;
+    }
+
+    /** Without a report, the others hold all actors that move from here, and the service does not extend its timeout. */
+    @Override
+    public boolean canWaitForTurns() {
+        return serviceWaitsForDraining && !isReportTooLarge;
+    }
+
+    @Override
+    public @Nullable String drainingHost(String type, String id) {
+        return othersDraining.entrySet().stream()
+                .filter(other -> other.getValue().contains(Map.entry(type, id)))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
     }
 
     private void receive(PlacementMessage message) {
@@ -131,6 +154,7 @@ final class VersionedSession implements PlacementSession {
         }
         renewals.headMap(answer.getRenewal(), true).clear();
         lease = Duration.ofMillis(answer.getDurationMillis());
+        serviceWaitsForDraining = answer.getWaitsForDraining();
         endIn(lease.minus(time.since(sent)));
     }
 
@@ -161,7 +185,12 @@ final class VersionedSession implements PlacementSession {
         }
         if (publish()) {
             member.listener().moved(Set.copyOf(localTypes), true).subscribe(null, null, () -> acknowledge(version));
-            checkDrainingLater(version);
+            // A report counts for one version, so the others hold all moved actors again until they have the next one.
+            if (pendingReport() != null) {
+                checkDraining(version);
+            } else {
+                checkDrainingLater(version);
+            }
         }
     }
 
@@ -186,8 +215,11 @@ final class VersionedSession implements PlacementSession {
 
     private void release(DrainingHost other) {
         if (other.getDraining().getVersion() == followed) {
-            othersDraining.put(other.getName(), DrainingReports.read(other.getDraining()));
-            var unused = publish();
+            Set<Map.Entry<String, String>> actors = DrainingReports.read(other.getDraining());
+            // Each renewal of the other host repeats the report, which must not wake the calls that wait.
+            if (!actors.equals(othersDraining.put(other.getName(), actors))) {
+                var unused = publish();
+            }
         }
     }
 
@@ -203,6 +235,7 @@ final class VersionedSession implements PlacementSession {
         Set<Map.Entry<String, String>> actors = member.listener().draining(DrainingReports.MAX_ACTORS);
         Draining report = actors == null ? null : DrainingReports.write(version, actors);
         synchronized (this) {
+            isReportTooLarge = report == null;
             if (report != null && version == followed && version > acknowledged && !Objects.equals(report, draining)) {
                 draining = report;
                 report();
@@ -215,6 +248,7 @@ final class VersionedSession implements PlacementSession {
     private synchronized void acknowledge(long version) {
         if (version > acknowledged) {
             acknowledged = version;
+            isReportTooLarge = false;
             report();
         }
     }

@@ -69,7 +69,7 @@ class ActiveActorsTests {
         ActiveActors actors = actors(Duration.ofSeconds(60));
         Sinks.One<String> work = Sinks.one();
         call(actors, "call", work.asMono());
-        actors.deactivateMoved(key -> true).subscribe(null, null, () -> events.add("moved"));
+        actors.deactivateMoved(key -> true, actor -> false).subscribe(null, null, () -> events.add("moved"));
 
         clock.advanceTimeBy(Duration.ofSeconds(59));
         assertThat(events).containsExactly("call started");
@@ -100,7 +100,7 @@ class ActiveActorsTests {
         ActiveActors actors = actors(Duration.ofSeconds(2));
         call(actors, "first", Mono.never());
         call(actors, "second", Mono.just("result"));
-        actors.deactivateMoved(key -> true).subscribe();
+        actors.deactivateMoved(key -> true, actor -> false).subscribe();
         clock.advanceTimeBy(Duration.ofSeconds(2));
         assertThat(events)
                 .containsExactly(
@@ -167,7 +167,7 @@ class ActiveActorsTests {
     void withoutPlacementAllCallsAreCancelledAtOnceAlsoThoseThatAreDraining() {
         ActiveActors actors = actors(Duration.ofSeconds(60));
         call(actors, "first", Mono.never());
-        actors.deactivateMoved(key -> true).subscribe();
+        actors.deactivateMoved(key -> true, actor -> false).subscribe();
         call(actors, "second", Mono.just("result"));
         actors.cancelAll().subscribe(null, null, () -> events.add("all ended"));
         assertThat(events)
@@ -184,7 +184,7 @@ class ActiveActorsTests {
         ActiveActors actors = actors(Duration.ofSeconds(60));
         call(actors, "call", Mono.never());
         ActiveActor active = actors.activate(ACTOR);
-        actors.deactivateMoved(key -> true).subscribe();
+        actors.deactivateMoved(key -> true, actor -> false).subscribe();
         AtomicInteger due = new AtomicInteger();
         active.timers(() -> new ActorTimers(
                         timer -> Mono.fromSupplier(() -> {
@@ -239,7 +239,7 @@ class ActiveActorsTests {
     void anApplicationDeactivatesManyActorsOneAfterTheOtherSoThatNoneTimesOut() {
         WorkingHost working = new WorkingHost(Duration.ofSeconds(1));
         ActiveActors actors = manyActors(working);
-        actors.deactivateMoved(key -> true).subscribe();
+        actors.deactivateMoved(key -> true, actor -> false).subscribe();
         clock.advanceTimeBy(Duration.ofMinutes(1));
         assertThat(events).hasSize(5000);
         assertThat(working.maxWorking).isBetween(2, 500);
@@ -259,7 +259,7 @@ class ActiveActorsTests {
     void aLongCallDoesNotDelayTheDeactivationOfOtherActors() {
         ActiveActors actors = manyActors(new Host());
         call(actors, "call", Mono.never());
-        actors.deactivateMoved(key -> true).subscribe();
+        actors.deactivateMoved(key -> true, actor -> false).subscribe();
         clock.advanceTimeBy(Duration.ofSeconds(1));
         assertThat(actors.keys()).containsExactly(ACTOR);
     }
@@ -270,7 +270,7 @@ class ActiveActorsTests {
         ActiveActors actors = manyActors(new WorkingHost(Duration.ofSeconds(1)));
         // An actor whose call ends late is the last in the queue.
         call(actors, "first", Mono.delay(Duration.ofMillis(100), clock).thenReturn("result"));
-        actors.deactivateMoved(key -> true).subscribe();
+        actors.deactivateMoved(key -> true, actor -> false).subscribe();
         clock.advanceTimeBy(Duration.ofMillis(isFirstCallRunning ? 50 : 150));
 
         call(actors, "second", Mono.empty());
@@ -286,7 +286,7 @@ class ActiveActorsTests {
         host = new WorkingHost(Duration.ofSeconds(9));
         ActiveActors actors = actors(Duration.ofSeconds(2));
         call(actors, "call", Mono.never());
-        actors.deactivateMoved(key -> true).subscribe(null, null, () -> events.add("moved"));
+        actors.deactivateMoved(key -> true, actor -> false).subscribe(null, null, () -> events.add("moved"));
         clock.advanceTimeBy(Duration.ofSeconds(7));
         assertThat(events).containsExactly("call started", "call CancelledException", "moved");
         clock.advanceTimeBy(Duration.ofSeconds(9));
@@ -301,7 +301,7 @@ class ActiveActorsTests {
                 name -> hosted, ActorListener.NONE, Duration.ofSeconds(4), Eviction.defaultBudget(), time);
         call(actors, "call", Mono.never());
 
-        actors.deactivateMoved(key -> true).subscribe(null, null, () -> events.add("moved"));
+        actors.deactivateMoved(key -> true, actor -> false).subscribe(null, null, () -> events.add("moved"));
         clock.advanceTimeBy(Duration.ofSeconds(3));
 
         assertThat(events).containsExactly("call started", "call CancelledException", "moved");

@@ -14,7 +14,10 @@ import dev.inlay.placement.PlacementClient;
 import dev.inlay.placement.PlacementTransport;
 import dev.inlay.protocol.inlay.placement.v1.AssignedHost;
 import dev.inlay.protocol.inlay.placement.v1.Assignment;
+import dev.inlay.protocol.inlay.placement.v1.Draining;
 import dev.inlay.protocol.inlay.placement.v1.DrainingActor;
+import dev.inlay.protocol.inlay.placement.v1.DrainingHost;
+import dev.inlay.protocol.inlay.placement.v1.HeldActors;
 import dev.inlay.protocol.inlay.placement.v1.HostStatus;
 import dev.inlay.protocol.inlay.placement.v1.Lease;
 import dev.inlay.protocol.inlay.placement.v1.PlacementMessage;
@@ -59,6 +62,7 @@ class PlacementRestartTests {
 
         private Sinks.Many<PlacementMessage> stream = Sinks.many().unicast().onBackpressureBuffer();
         private HostStatus status = HostStatus.getDefaultInstance();
+        private boolean waitsForDraining;
 
         @Override
         public Flux<PlacementOrder> report(String address, Flux<Host> messages) {
@@ -75,7 +79,7 @@ class PlacementRestartTests {
                     opened.tryEmitNext(PlacementMessage.newBuilder()
                             .setLease(Lease.newBuilder()
                                     .setRenewal(received.getRenewal())
-                                    .setDurationMillis(10_000))
+                                    .setDurationMillis(10_000).setWaitsForDraining(waitsForDraining))
                             .build());
                 });
                 return opened.asFlux();
@@ -103,6 +107,8 @@ class PlacementRestartTests {
 
     private final class Carts implements ActorHost {
 
+        private boolean isInProcess = true;
+
         @Override
         public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
             events.add("local " + request.method());
@@ -122,7 +128,7 @@ class PlacementRestartTests {
 
         @Override
         public boolean isInProcess() {
-            return true;
+            return isInProcess;
         }
     }
 
@@ -133,14 +139,18 @@ class PlacementRestartTests {
         assign(1, SELF, OTHER);
     }
 
-    private void assign(long version, String... hosts) {
+    private static Assignment.Builder assignment(long version, String... hosts) {
         Assignment.Builder assignment = Assignment.newBuilder().setVersion(version);
         for (String host : hosts) {
             assignment.addHosts(
                     AssignedHost.newBuilder().setName(host).setAppId("lab").addActorTypes("Cart"));
         }
+        return assignment;
+    }
+
+    private void assign(long version, String... hosts) {
         service.stream.tryEmitNext(
-                PlacementMessage.newBuilder().setAssignment(assignment).build());
+                PlacementMessage.newBuilder().setAssignment(assignment(version, hosts)).build());
         clock.advanceTime();
     }
 
@@ -242,6 +252,68 @@ class PlacementRestartTests {
         finishSlowCall();
         assertThat(running).isCompletedWithValue(OK);
         assertThat(service.status.hasDraining()).isFalse();
+    }
+
+    @Test
+    void aBusyActorStaysAsLongAsTheServiceWaitsForIt() {
+        service.waitsForDraining = true;
+        ActorKey cart = cart(false);
+        assign(2, SELF);
+        CompletableFuture<InvokeResponse> running = call(cart, "slow");
+
+        assign(3, SELF, OTHER);
+        clock.advanceTimeBy(Duration.ofMinutes(1));
+        assign(4, SELF, OTHER);
+        assertThat(running).isNotDone();
+        assertThat(service.status.getAcknowledgedVersion()).isEqualTo(2);
+        assertThat(service.status.getDraining().getVersion()).isEqualTo(4);
+
+        service.waitsForDraining = false;
+        clock.advanceTimeBy(Duration.ofSeconds(3));
+        assertThat(running).isCompletedExceptionally();
+        assertThat(service.status.getAcknowledgedVersion()).isEqualTo(4);
+    }
+
+    @Test
+    void anApplicationBesideASidecarKeepsDaprsDrainTimeout() {
+        service.waitsForDraining = true;
+        Carts outside = new Carts();
+        outside.isInProcess = false;
+        instance.client(ActorRegistry.class).register(List.of(ActorType.of("Cart")), outside);
+        ActorKey cart = cart(false);
+        assign(2, SELF);
+        CompletableFuture<InvokeResponse> running = call(cart, "slow");
+
+        assign(3, SELF, OTHER);
+        clock.advanceTimeBy(Duration.ofMillis(1999));
+        assertThat(running).isNotDone();
+        clock.advanceTimeBy(Duration.ofMillis(1));
+
+        assertThat(running).isCompletedExceptionally();
+    }
+
+    @Test
+    void aCallOfAReentrantChainIsForwardedToTheHostThatStillRunsTheActor() {
+        instance.client(ActorRegistry.class)
+                .register(List.of(new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(2), 32)), new Carts());
+        ActorKey cart = cart(true);
+        service.stream.tryEmitNext(PlacementMessage.newBuilder()
+                .setAssignment(assignment(2, SELF, OTHER)
+                        .addHeldActors(HeldActors.newBuilder().setActorType("Cart").addHosts(OTHER).addHolders(OTHER)))
+                .build());
+        CompletableFuture<InvokeResponse> inner = actors.invoke(
+                        cart, new InvokeRequest("", "PUT", "add").withHeader(ActorRouter.CHAIN_HEADER, "chain"))
+                .toFuture();
+        assertThat(inner).isNotDone();
+
+        Draining.Builder report = Draining.newBuilder().setVersion(2).addActors(DrainingActor.newBuilder().setType("Cart").setId(cart.id()));
+        service.stream.tryEmitNext(PlacementMessage.newBuilder()
+                .setDrainingHost(DrainingHost.newBuilder().setName(OTHER).setDraining(report))
+                .build());
+        clock.advanceTime();
+
+        assertThat(inner).isCompletedWithValue(OK);
+        assertThat(events).containsExactly("remote add");
     }
 
     @Test

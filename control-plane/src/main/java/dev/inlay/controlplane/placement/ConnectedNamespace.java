@@ -72,7 +72,7 @@ final class ConnectedNamespace {
         run(now -> {
             if (accept(messages)) {
                 sender.addVersioned(stream, host, messages);
-                sender.renew(stream, renewal);
+                sender.renew(stream, renewal, false);
                 placement.joinVersioned(stream, host, now);
             }
         });
@@ -92,13 +92,16 @@ final class ConnectedNamespace {
 
     void receiveStatus(long stream, ActorHost host, long acknowledgedVersion, long renewal) {
         run(now -> {
-            sender.renew(stream, renewal);
+            sender.renew(stream, renewal, placement.waitsForDraining(stream));
             placement.receiveStatus(stream, host, acknowledgedVersion, now);
         });
     }
 
     void receiveDraining(long stream, ActorHost host, Draining report) {
-        run(now -> sender.relay(host.name(), report, placement.waitingFor(stream, report.getVersion())));
+        run(now -> {
+            placement.receiveDraining(stream, report.getVersion(), now);
+            sender.relay(host.name(), report, placement.waitingFor(stream, report.getVersion()));
+        });
     }
 
     /**

@@ -84,6 +84,18 @@ final class NamespacePlacement {
         proceed(now);
     }
 
+    /** Whether a host may take any time for the actors that it reports as draining. A round would hold up the actors of all daprds. */
+    boolean waitsForDraining(long stream) {
+        return rounds.size() == 0 && versionedHosts.canWaitFor(stream);
+    }
+
+    /** Handles the report of a host that it follows a version except for some actors. */
+    void receiveDraining(long stream, long version, long now) {
+        if (waitsForDraining(stream)) {
+            versionedHosts.extendDeadline(stream, version, now);
+        }
+    }
+
     /** See {@link VersionedHosts#waitingFor}. */
     List<Long> waitingFor(long stream, long version) {
         return versionedHosts.waitingFor(stream, version);

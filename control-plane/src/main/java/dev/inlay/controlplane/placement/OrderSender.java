@@ -79,8 +79,8 @@ final class OrderSender implements OrderSink {
     }
 
     /** Extends the lease of a versioned host, from the time on when it sent the status with this number. */
-    void renew(long stream, long renewal) {
-        sendVersioned(stream, PlacementMessages.lease(renewal, times.lease()));
+    void renew(long stream, long renewal, boolean waitsForDraining) {
+        sendVersioned(stream, PlacementMessages.lease(renewal, times.lease(), waitsForDraining));
     }
 
     /** Passes the report of a host on to others. */

@@ -121,9 +121,9 @@ final class PlacementMessages {
         return PlacementMessage.newBuilder().setAssignment(assignment).build();
     }
 
-    static PlacementMessage lease(long renewal, Duration duration) {
+    static PlacementMessage lease(long renewal, Duration duration, boolean waitsForDraining) {
         return PlacementMessage.newBuilder()
-                .setLease(Lease.newBuilder().setRenewal(renewal).setDurationMillis(duration.toMillis()))
+                .setLease(Lease.newBuilder().setRenewal(renewal).setDurationMillis(duration.toMillis()).setWaitsForDraining(waitsForDraining))
                 .build();
     }
 }

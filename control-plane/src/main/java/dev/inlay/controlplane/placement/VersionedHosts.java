@@ -20,6 +20,11 @@ final class VersionedHosts {
     /** What follows faster is sent together, unless all hosts keep up. */
     private static final long MIN_INTERVAL = Duration.ofMillis(50).toNanos();
 
+    /** A host keeps its claims on each table that it has not acknowledged, and new hosts compute a ring for each of them. */
+    private static final int MAX_VERSIONS_BEHIND = 32;
+
+    private static final int MIN_RENEWALS_PER_LEASE = 3;
+
     private final HostRegistry registry;
     private final ActorClaims claims;
     private final OrderSink orders;
@@ -86,6 +91,22 @@ final class VersionedHosts {
                         && !other.getValue().earlier.isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Whether the others can rely on the reports of this host, and it has not fallen too far behind. */
+    boolean canWaitFor(long stream) {
+        Member member = members.get(stream);
+        return member != null
+                && (member.sent <= member.acknowledged
+                        || (member.sent - member.acknowledged <= MAX_VERSIONS_BEHIND && claims.isOnlyClaimant(stream, member.host.name())));
+    }
+
+    /** Restarts the timeout of a host that follows the latest version except for some actors, counted from its next status. */
+    void extendDeadline(long stream, long version, long now) {
+        Member member = members.get(stream);
+        if (member != null && member.sent == version && member.deadline != NEVER) {
+            member.deadline = now + times.lease().toNanos() / MIN_RENEWALS_PER_LEASE + timeout();
+        }
     }
 
     void leave(long stream) {

@@ -80,6 +80,12 @@ final class PlacementScenario implements OrderSink {
         placement.receiveStatus(stream(name), host(name), version, now);
     }
 
+    /** Reports draining actors, and returns whether the host is told that placement waits for them. */
+    boolean reportDraining(String name, long version) {
+        placement.receiveDraining(stream(name), version, now);
+        return placement.waitsForDraining(stream(name));
+    }
+
     /** The hosts that would get a report of this one about the actors that it is draining. */
     List<String> waitingFor(String name, long version) {
         return placement.waitingFor(stream(name), version).stream()

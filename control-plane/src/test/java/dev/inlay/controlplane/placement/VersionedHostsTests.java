@@ -53,6 +53,50 @@ class VersionedHostsTests {
         assertThat(scenario.waitingFor("a", 4)).isEmpty();
     }
 
+    private void joinWhileAIsBusy() {
+        scenario.joinVersioned("c", "cart");
+        scenario.acknowledge("b", 3);
+        scenario.acknowledge("c", 3);
+        for (int second = 0; second < 60; second++) {
+            assertThat(scenario.reportDraining("a", 3)).isTrue();
+            scenario.elapse(Duration.ofSeconds(1));
+        }
+        assertThat(scenario.takeOrders()).noneMatch(order -> order.contains("close"));
+    }
+
+    @Test
+    void aHostIsNotDisconnectedWhileItReportsDrainingActorsForTheLatestVersion() {
+        joinWhileAIsBusy();
+
+        scenario.elapse(PlacementScenario.TIMEOUT.minus(SOON));
+        scenario.reportDraining("a", 2);
+        scenario.elapse(SOON);
+
+        assertThat(scenario.takeOrders()).contains("a: close 3");
+    }
+
+    @Test
+    void besideADaprdReportsDoNotExtendTheTimeout() {
+        joinWhileAIsBusy();
+        scenario.join("daprd");
+
+        scenario.elapse(PlacementScenario.TIMEOUT.minus(SOON));
+        assertThat(scenario.reportDraining("a", 3)).isFalse();
+        scenario.elapse(SOON);
+
+        assertThat(scenario.takeOrders()).contains("a: close 3");
+    }
+
+    @Test
+    void placementStopsWaitingForAHostThatIsManyVersionsBehind() {
+        for (int version = 3; version <= 35; version++) {
+            scenario.joinVersioned("host" + version, "cart");
+            scenario.elapse(SOON);
+
+            assertThat(scenario.reportDraining("a", version)).isEqualTo(version < 35);
+        }
+    }
+
     @Test
     void aSlowHostDelaysOnlyTheActorsThatItGivesUp() {
         scenario.joinVersioned("c", "cart");

@@ -353,7 +353,7 @@ public record InlayProperties(
      *     default this process keeps them in the state store, or the cluster of inlay.cluster.store in its database; in Kubernetes, the injector sets the address.
      * @param idleTimeout Time without calls after which an actor is released from memory, unless its class or type has another
      *     one.
-     * @param drainTimeout Maximum time for calls in progress when actors move to another instance, unless their class or type
+     * @param drainTimeout Maximum time for calls in progress when actors move away from an instance that stops, unless their class or type
      *     has another one.
      * @param types Settings by actor type. They override those of the annotation.
      * @param callTimeout Maximum time for a call, reminder or timer of an actor, unless its class or type has another one. No
@@ -385,7 +385,7 @@ public record InlayProperties(
      * Settings of an actor type.
      *
      * @param idleTimeout Time without calls after which an actor is released from memory.
-     * @param drainTimeout Maximum time for calls in progress when actors move to another instance.
+     * @param drainTimeout Maximum time for calls in progress when actors move away from an instance that stops.
      * @param callTimeout Maximum time for a call, reminder or timer; 0 for no limit.
      */
     public record ActorSettings(

@@ -111,6 +111,12 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     }
 
     @Override
+    public @Nullable String drainingHost(String type, String id) {
+        PeerAddress address = list.drainingHost(app, Map.entry(type, id));
+        return address == null ? null : address.toString();
+    }
+
+    @Override
     public MemberDescription describe() {
         PeerAddress address = placement.address();
         return new MemberDescription(
@@ -127,7 +133,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
             resolver.follow(next);
             rules.follow(next);
         }
-        placement.follow(hosts, next.stillRunning());
+        placement.follow(hosts, next.stillRunning(app));
         if (isNew) {
             reportChanges(previous, next);
         }

@@ -59,19 +59,39 @@ record MemberList(String self, long version, Map<String, Entry> members) {
         return others().allMatch(member -> member.acknowledgement().equals(done));
     }
 
-    /** The actors that others run although they do not belong to them; null while one of them has not told. */
-    @Nullable Set<Map.Entry<String, String>> stillRunning() {
+    /**
+     * The actors of an application that other members run although they do not belong to them; null while one of them has not told. An
+     * actor of another application with the same type and id is a different one.
+     */
+    @Nullable Set<Map.Entry<String, String>> stillRunning(AppIdentity app) {
         Set<Map.Entry<String, String>> all = new HashSet<>();
         for (Entry other : others().toList()) {
-            Acknowledgement acknowledgement = other.acknowledgement();
-            Set<Map.Entry<String, String>> actors =
-                    acknowledgement.version() == version ? DrainingActors.read(acknowledgement.draining()) : null;
+            Set<Map.Entry<String, String>> actors = draining(other, app);
             if (actors == null) {
                 return null;
             }
             all.addAll(actors);
         }
         return all;
+    }
+
+    /** The address of the member that has named an actor as one that it still runs; null if none has. */
+    @Nullable PeerAddress drainingHost(AppIdentity app, Map.Entry<String, String> actor) {
+        for (Entry other : others().toList()) {
+            Set<Map.Entry<String, String>> actors = draining(other, app);
+            if (actors != null && actors.contains(actor)) {
+                return other.description().address();
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Set<Map.Entry<String, String>> draining(Entry member, AppIdentity app) {
+        Acknowledgement acknowledgement = member.acknowledgement();
+        if (acknowledgement.version() != version) {
+            return null;
+        }
+        return member.description().app().equals(app) ? DrainingActors.read(acknowledgement.draining()) : Set.of();
     }
 
     /**

@@ -42,6 +42,9 @@ final class Membership {
     /** While members apply a change, rounds are this far apart for each member, so that their number per second does not grow. */
     private static final Duration HURRY_PER_MEMBER = Duration.ofMillis(10);
 
+    /** A busy actor can keep a change unsettled for any time. */
+    private static final Duration MAX_HURRY = Duration.ofSeconds(10);
+
     private static final Duration MIN_PAUSE = Duration.ofMillis(50);
 
     /** This instance. Its methods are called on the worker. */
@@ -86,6 +89,7 @@ final class Membership {
     private long storedSince;
     private long acknowledged;
     private long lastRound;
+    private long changedAt;
 
     /** After an outage all leases have ended, and the others need time to renew theirs. */
     private long evictsFrom;
@@ -185,7 +189,7 @@ final class Membership {
     }
 
     private void scheduleRound() {
-        boolean isHurried = isWanted || !waiters.isEmpty() || (isFollowing && !list.isSettled());
+        boolean isHurried = isWanted || !waiters.isEmpty() || (isFollowing && !list.isSettled() && time.since(changedAt).compareTo(MAX_HURRY) < 0);
         long hurried = Math.max(
                 MIN_PAUSE.toNanos(), HURRY_PER_MEMBER.toNanos() * list.members().size());
         long pause = isHurried && failure == null ? Math.min(hurried, period.toNanos()) : period.toNanos();
@@ -280,6 +284,9 @@ final class Membership {
             }
             isFollowing = true;
             participant.follow(next);
+            if (next.version() != list.version()) {
+                changedAt = time.nanoTime();
+            }
             // Not earlier: the next renewal acknowledges it.
             list = next;
             isWanted |= acknowledged != next.version();

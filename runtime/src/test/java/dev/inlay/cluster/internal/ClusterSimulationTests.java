@@ -12,6 +12,7 @@ import dev.inlay.placement.ActorLocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -133,6 +134,25 @@ class ClusterSimulationTests {
 
         assertThat(unanswered()).isOne();
         assertThat(timeUntilAllAnswer()).isGreaterThan(ofSeconds(25));
+    }
+
+    @Test
+    void anActorThatStaysAfterAJoinIsFoundAtItsPreviousHostAndDoesNotKeepTheDatabaseBusy() {
+        startSettled(1);
+        int[] drains = {0};
+        drainTime = () -> drains[0]++ == 0 ? ofSeconds(60) : ofMillis(1);
+
+        start();
+        run(ofSeconds(20));
+        database.statements = 0;
+        run(ofSeconds(10));
+
+        assertThat(unanswered()).isOne();
+        assertThat(ids().stream().map(id -> instances.get(1).placement.drainingHost(TYPE, id)).filter(Objects::nonNull))
+                .extracting(ActorLocation::address)
+                .containsExactly(instances.get(0).address);
+        assertThat(database.statements).isLessThan(40);
+        assertThat(timeUntilAllAnswer()).isBetween(ofSeconds(29), ofSeconds(34));
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,6 +107,8 @@ class PostgresClusterTests {
                         "--inlay.cluster.store=postgresql",
                         // No lease is to end on a busy machine.
                         "--inlay.cluster.lease=10s",
+                        // So that a test need not wait for it.
+                        "--inlay.actors.drain-timeout=1ms",
                         "--inlay.host-address=127.0.0.1",
                         "--inlay.isolated=false",
                         "--HOME=" + home,
@@ -206,6 +209,25 @@ class PostgresClusterTests {
         old.close();
         Set<String> refunds = start(BillingWithRefunds.class, "billing", "c").getBean(BillingWithRefunds.class).refunds;
         await().atMost(LIMIT).untilAsserted(() -> assertThat(refunds).containsExactly("refunded tea"));
+    }
+
+    @Test
+    void aJoinCancelsNoCallAndHoldsUpNoOtherActor() {
+        ConfigurableApplicationContext first = start(ShopApplication.class, "shop", "a");
+        ShopApplication shop = first.getBean(ShopApplication.class);
+        ActorClient actors = first.getBean(ActorClient.class);
+        List<CompletableFuture<Visit>> calls = CUSTOMERS.stream()
+                .map(id -> actors.proxy(Customer.class, "busy-" + id).browse().toFuture())
+                .toList();
+        await().atMost(LIMIT).until(() -> shop.browsing.get() == calls.size());
+
+        start(ShopApplication.class, "shop", "b");
+        await().atMost(LIMIT).until(() -> visitAll(actors).stream().anyMatch(visit -> visit.instance().equals("b")));
+        shop.closingTime.tryEmitEmpty();
+
+        assertThat(calls).allSatisfy(call -> assertThat(call).succeedsWithin(LIMIT).isEqualTo(new Visit("a", 1)));
+        assertThat(CUSTOMERS.stream().map(id -> actors.proxy(Customer.class, "busy-" + id).visit()))
+                .containsOnly(new Visit("a", 2), new Visit("b", 2));
     }
 
     @Test

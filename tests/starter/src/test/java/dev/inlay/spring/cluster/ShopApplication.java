@@ -10,11 +10,14 @@ import dev.inlay.pubsub.Topic;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** Uses each building block, and notes what it is called for. The property {@code instance} names it. */
 @Configuration(proxyBeanMethods = false)
@@ -33,6 +36,9 @@ class ShopApplication {
         Visit visit();
 
         void remindLater();
+
+        /** Ends when {@link #closingTime} completes. */
+        Mono<Visit> browse();
     }
 
     @Actor("Customer")
@@ -58,11 +64,20 @@ class ShopApplication {
             context.createReminder("offer", Schedule.after(Duration.ofMillis(100)));
         }
 
+        @Override
+        public Mono<Visit> browse() {
+            shop.browsing.incrementAndGet();
+            return shop.closingTime.asMono().then(Mono.fromSupplier(this::visit));
+        }
+
         @Reminder
         void offer() {
             CALLS.add("reminder " + context.key().id());
         }
     }
+
+    final AtomicInteger browsing = new AtomicInteger();
+    final Sinks.Empty<Void> closingTime = Sinks.empty();
 
     private final String instance;
 

@@ -2,14 +2,12 @@ package dev.inlay.cluster.internal;
 
 import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
 import dev.inlay.cluster.internal.MemberStore.Renewal;
+import dev.inlay.cluster.internal.PublishedDescription.Waiter;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedScheduler;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,32 +18,17 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
 import reactor.core.scheduler.Scheduler;
 
 /**
  * Keeps this instance in the member list, and follows the list. It works in rounds, one at a time: a round renews the lease, and reads
  * the list if that has changed or if other members are still applying it.
  *
- * <p>A lease counts from the moment when its renewal was sent, so it ends here before it ends in the database. All state belongs to one
- * worker; the methods can be called on any thread.
+ * <p>All state belongs to one worker; the methods can be called on any thread.
  */
 final class Membership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
-
-    private static final int RENEWALS_PER_LEASE = 5;
-
-    /** A renewal is also how a member learns of a change, and calls of a moved actor are repeated only for some seconds. */
-    private static final Duration MAX_PERIOD = Duration.ofSeconds(1);
-
-    /** While members apply a change, rounds are this far apart for each member, so that their number per second does not grow. */
-    private static final Duration HURRY_PER_MEMBER = Duration.ofMillis(10);
-
-    /** A busy actor can keep a change unsettled for any time. */
-    private static final Duration MAX_HURRY = Duration.ofSeconds(10);
-
-    private static final Duration MIN_PAUSE = Duration.ofMillis(50);
 
     /** This instance. Its methods are called on the worker. */
     interface Participant {
@@ -62,55 +45,38 @@ final class Membership {
         void lapse();
     }
 
-    /** @param isForAll whether all members must know the description, not only the database */
-    private record Waiter(MonoSink<Void> sink, boolean isForAll) {}
-
     private final String id;
     private final Participant participant;
-    private final Duration lease;
-    private final Duration period;
+    private final MemberLease lease;
+    private final RenewalSchedule schedule;
+    private final PublishedDescription published = new PublishedDescription();
     private final TimeSource time;
     private final Scheduler timers;
     private final Scheduler.Worker worker;
     private final Disposable.Swap nextRound = Disposables.swap();
     private final Disposable.Swap expiry = Disposables.swap();
-    private final List<Waiter> waiters = new ArrayList<>();
 
-    private volatile long leaseEnd;
     private volatile @Nullable String failure;
 
     private @Nullable MemberStore store;
     private MemberList list;
     private boolean isFollowing;
-
-    /** The description in the database, and the first version that was seen with it; 0 until then. */
-    private @Nullable String stored;
-
-    private long storedSince;
     private long acknowledged;
-    private long lastRound;
-    private long changedAt;
-
-    /** After an outage all leases have ended, and the others need time to renew theirs. */
-    private long evictsFrom;
-
     private boolean isInRound;
-    private boolean isWanted;
+    private boolean isRoundRequested;
     private boolean isLeaving;
     private Runnable afterRound = this::scheduleRound;
 
     Membership(String id, Participant participant, Duration lease, TimeSource time) {
         this.id = id;
         this.participant = participant;
-        this.lease = lease;
-        this.period = Collections.min(List.of(lease.dividedBy(RENEWALS_PER_LEASE), MAX_PERIOD));
+        this.lease = new MemberLease(lease, time);
+        this.schedule = new RenewalSchedule(lease);
         this.time = time;
         // Actors and handlers run on the shared threads, where a slow one would cost the lease.
         this.timers = DetachedScheduler.exclusive(time.detachedScheduler(), "inlay-membership");
         this.worker = timers.createWorker();
         this.list = MemberList.empty(id);
-        this.leaseEnd = time.nanoTime();
-        this.evictsFrom = leaseEnd;
     }
 
     void start(MemberStore members) {
@@ -121,7 +87,7 @@ final class Membership {
     }
 
     boolean hasLease() {
-        return time.nanoTime() - leaseEnd < 0;
+        return lease.isValid();
     }
 
     /** Why the last round has failed; null if it has not. */
@@ -141,23 +107,23 @@ final class Membership {
                         return;
                     }
                     Waiter waiter = new Waiter(sink, isForAll);
-                    waiters.add(waiter);
-                    sink.onCancel(() -> worker.schedule(() -> waiters.remove(waiter)));
-                    hurry();
+                    published.add(waiter);
+                    sink.onCancel(() -> worker.schedule(() -> published.remove(waiter)));
+                    requestRound();
                 }))
-                .timeout(lease.plus(period.multipliedBy(2)), Mono.empty(), timers)
+                .timeout(lease.duration().plus(schedule.interval().multipliedBy(2)), Mono.empty(), timers)
                 .publishOn(time.detachedScheduler());
     }
 
     /** Looks for a new version soon. */
     void refresh() {
-        worker.schedule(this::hurry);
+        worker.schedule(this::requestRound);
     }
 
-    private void hurry() {
-        boolean wasWanted = isWanted;
-        isWanted = true;
-        if (!isInRound && !wasWanted) {
+    private void requestRound() {
+        boolean wasRequested = isRoundRequested;
+        isRoundRequested = true;
+        if (!isInRound && !wasRequested) {
             scheduleRound();
         }
     }
@@ -168,7 +134,7 @@ final class Membership {
                     isLeaving = true;
                     nextRound.dispose();
                     expiry.dispose();
-                    releaseAll();
+                    published.releaseAllWaiters();
                     // After the round, which might add the member again.
                     afterRound = () -> remove().subscribe(null, null, done::success);
                     if (!isInRound) {
@@ -182,21 +148,19 @@ final class Membership {
         MemberStore members = store;
         return members == null
                 ? Mono.empty()
-                : limited(Mono.defer(() -> members.remove(id)))
+                : withTimeout(Mono.defer(() -> members.remove(id)))
                         .doOnError(error -> LOG.warn(
                                 "This instance stays a member of the cluster until its lease ends: {}", reason(error)))
                         .onErrorComplete();
     }
 
     private void scheduleRound() {
-        boolean isHurried = isWanted || !waiters.isEmpty() || (isFollowing && !list.isSettled() && time.since(changedAt).compareTo(MAX_HURRY) < 0);
-        long hurried = Math.max(
-                MIN_PAUSE.toNanos(), HURRY_PER_MEMBER.toNanos() * list.members().size());
-        long pause = isHurried && failure == null ? Math.min(hurried, period.toNanos()) : period.toNanos();
-        nextRound.update(later(lastRound + pause, this::round));
+        boolean awaitsOthers = isFollowing && !list.isSettled() && schedule.isChangeRecent(time.nanoTime());
+        boolean isFast = failure == null && (isRoundRequested || published.hasWaiters() || awaitsOthers);
+        nextRound.update(scheduleAt(schedule.nextRound(isFast, list.members().size()), this::round));
     }
 
-    private Disposable later(long at, Runnable task) {
+    private Disposable scheduleAt(long at, Runnable task) {
         return timers.schedule(() -> worker.schedule(task), Math.max(0, at - time.nanoTime()), TimeUnit.NANOSECONDS);
     }
 
@@ -206,8 +170,8 @@ final class Membership {
             return;
         }
         isInRound = true;
-        isWanted = false;
-        lastRound = time.nanoTime();
+        isRoundRequested = false;
+        schedule.roundStarted(time.nanoTime());
         inRound(() -> {
             if (failure == null) {
                 write(members);
@@ -220,7 +184,7 @@ final class Membership {
 
     private void write(MemberStore members) {
         String description = participant.describe().toJson();
-        if (description.equals(stored)) {
+        if (published.isStored(description)) {
             renew(members);
         } else {
             put(members, description);
@@ -230,10 +194,9 @@ final class Membership {
     private void put(MemberStore members, String description) {
         long sent = time.nanoTime();
         // If the reply is lost, the database has either description.
-        stored = null;
-        call(members.put(id, description, lease), wasMember -> {
-            stored = description;
-            storedSince = 0;
+        published.invalidate();
+        call(members.put(id, description, lease.duration()), wasMember -> {
+            published.stored(description);
             if (!wasMember.orElse(false)) {
                 lapse("it was evicted");
             }
@@ -245,7 +208,7 @@ final class Membership {
     private void renew(MemberStore members) {
         long sent = time.nanoTime();
         Acknowledgement acknowledgement = acknowledgement();
-        call(members.renew(id, lease, acknowledgement), answer -> {
+        call(members.renew(id, lease.duration(), acknowledgement), answer -> {
             if (answer.isEmpty()) {
                 rejoin();
                 return;
@@ -253,7 +216,7 @@ final class Membership {
             Renewal renewal = answer.get();
             acknowledged = acknowledgement.version();
             extendLease(sent);
-            if (renewal.hasExpired() && sent - evictsFrom >= 0) {
+            if (renewal.hasExpired() && lease.mayEvict(sent)) {
                 call(members.evictExpired(), none -> read(members));
             } else if (!isFollowing || renewal.version() != list.version() || !list.isSettled()) {
                 read(members);
@@ -275,54 +238,45 @@ final class Membership {
                 rejoin();
                 return;
             }
-            if (!own.text().equals(stored)) {
-                // A write that had timed out has arrived late, or a failover has lost one.
-                stored = null;
-                isWanted = true;
-            } else if (storedSince == 0) {
-                storedSince = next.version();
-            }
+            isRoundRequested |= !published.confirm(own.text(), next.version());
             isFollowing = true;
             participant.follow(next);
             if (next.version() != list.version()) {
-                changedAt = time.nanoTime();
+                schedule.listChanged(time.nanoTime());
             }
             // Not earlier: the next renewal acknowledges it.
             list = next;
-            isWanted |= acknowledged != next.version();
+            isRoundRequested |= acknowledged != next.version();
             endRound();
         });
     }
 
     private void rejoin() {
-        stored = null;
-        isWanted = true;
+        published.invalidate();
+        isRoundRequested = true;
         lapse("it was evicted");
         endRound();
     }
 
     private void extendLease(long sent) {
-        long previous = leaseEnd;
-        leaseEnd = sent + lease.toNanos();
-        // In this order: whoever has found the lease ended waits for a change.
-        if (time.nanoTime() - previous >= 0) {
-            lapseLate();
+        if (!lease.extend(sent)) {
+            lapseExpired();
         }
-        expiry.update(later(leaseEnd, () -> {
+        expiry.update(scheduleAt(lease.end(), () -> {
             if (!hasLease()) {
-                lapseLate();
+                lapseExpired();
             }
         }));
     }
 
-    private void lapseLate() {
-        lapse("it has not been renewed for " + Durations.format(lease));
+    private void lapseExpired() {
+        lapse("it has not been renewed for " + Durations.format(lease.duration()));
     }
 
     private void lapse(String reason) {
         if (isFollowing && !isLeaving) {
             isFollowing = false;
-            postponeEvictions();
+            lease.postponeEvictions();
             LOG.warn(
                     "This instance has lost its lease in the cluster, because {}. Its actors are deactivated, and calls of actors wait",
                     reason);
@@ -330,39 +284,17 @@ final class Membership {
         }
     }
 
-    private void postponeEvictions() {
-        evictsFrom = time.nanoTime() + lease.toNanos();
-    }
-
     private void endRound() {
         if (failure != null) {
             failure = null;
-            postponeEvictions();
+            lease.postponeEvictions();
             LOG.info("The database of the cluster is available again");
         }
-        releaseWaiters();
+        if (isFollowing && published.hasWaiters()) {
+            published.releaseWaiters(participant.describe().toJson(), list);
+        }
         isInRound = false;
         afterRound.run();
-    }
-
-    private void releaseWaiters() {
-        if (!waiters.isEmpty()
-                && isFollowing
-                && storedSince != 0
-                && participant.describe().toJson().equals(stored)) {
-            boolean isKnown = list.isKnownToAll(storedSince);
-            List<Waiter> due = waiters.stream()
-                    .filter(waiter -> isKnown || !waiter.isForAll())
-                    .toList();
-            waiters.removeAll(due);
-            due.forEach(waiter -> waiter.sink().success());
-        }
-    }
-
-    private void releaseAll() {
-        List<Waiter> all = List.copyOf(waiters);
-        waiters.clear();
-        all.forEach(waiter -> waiter.sink().success());
     }
 
     private void failRound(Throwable error) {
@@ -371,7 +303,7 @@ final class Membership {
         }
         failure = reason(error);
         if (!isFollowing) {
-            releaseAll();
+            published.releaseAllWaiters();
         }
         isInRound = false;
         afterRound.run();
@@ -385,12 +317,12 @@ final class Membership {
 
     /** Continues on the worker. The continuation must end the round, or make another call. */
     private <T> void call(Mono<T> operation, Consumer<Optional<T>> next) {
-        limited(operation)
+        withTimeout(operation)
                 .singleOptional()
                 .subscribe(
                         result -> worker.schedule(() -> inRound(() -> next.accept(result))),
                         error -> worker.schedule(() -> {
-                            postponeEvictions();
+                            lease.postponeEvictions();
                             failRound(error);
                         }));
     }
@@ -404,12 +336,12 @@ final class Membership {
         }
     }
 
-    private <T> Mono<T> limited(Mono<T> operation) {
+    private <T> Mono<T> withTimeout(Mono<T> operation) {
         return operation.timeout(timeout(), timers);
     }
 
     /** Leaves time for a second attempt within the lease. */
     private Duration timeout() {
-        return lease.dividedBy(2);
+        return lease.duration().dividedBy(2);
     }
 }

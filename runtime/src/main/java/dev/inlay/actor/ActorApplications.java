@@ -67,13 +67,22 @@ final class ActorApplications {
         return placement.find(qualified, actor.id()) == null ? actor.type() : qualified;
     }
 
+    /** The error for a target that placement gives to a host of another application. */
+    static InlayException otherApplication(Target target, ActorLocation location) {
+        return noHostIn(target, ": placement gives the actor to the application '" + location.appId() + "'");
+    }
+
+    private static InlayException noHostIn(Target target, String detail) {
+        return new InlayException(
+                ActorError.NO_ADDRESS,
+                ActorError.NO_ADDRESS.text(target.actor()) + " in the application '" + target.appId() + "'" + detail);
+    }
+
     /** The error for a target for which placement has no host. */
     InlayException noHost(Target target) {
         ActorKey actor = target.actor();
         if (target.appId() != null) {
-            return new InlayException(
-                    ActorError.NO_ADDRESS,
-                    ActorError.NO_ADDRESS.text(actor) + " in the application '" + target.appId() + "'");
+            return noHostIn(target, "");
         }
         List<String> applications = placement.members().entrySet().stream()
                 .filter(host -> host.getValue().contains(actor.type()))

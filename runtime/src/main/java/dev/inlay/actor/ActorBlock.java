@@ -93,7 +93,7 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     context.app(), placement, hosting, active, router, states, context.scheduler(), context.time());
         }
 
-        /** A placement service shares an actor type among all its hosts, as Dapr's does, so only a cluster keeps applications apart. */
+        /** Only a cluster keeps applications apart; see {@link dev.inlay.placement.internal.TypeCollisions}. */
         private @Nullable String ownAppId(String type) {
             return placement instanceof MemberPlacement && hosting.canHost(type)
                     ? context.app().appId()

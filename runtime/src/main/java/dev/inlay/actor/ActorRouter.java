@@ -329,7 +329,7 @@ final class ActorRouter implements IncomingActorCalls {
                                 .then(Mono.error(ActorMovedException::new));
                     }
                     if (!target.accepts(location)) {
-                        return Mono.<T>error(applications.noHost(target));
+                        return Mono.<T>error(ActorApplications.otherApplication(target, location));
                     }
                     if (isLocal && !actors.hosts(actor.type())) {
                         // The application has just withdrawn the type, and placement does not know it yet.

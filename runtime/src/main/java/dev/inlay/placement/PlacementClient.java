@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.internal.TypeCollisions;
 import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
 import io.grpc.Status;
@@ -75,7 +76,7 @@ public final class PlacementClient extends TablePlacement {
 
     @Override
     public void start(PeerAddress self) {
-        PlacementMember member = new PlacementMember(app, self, this::hostedTypes, directory, listener());
+        PlacementMember member = new PlacementMember(app, self, this::hostedTypes, directory, listener(), new TypeCollisions());
         connecting.update(Sessions.keepOpen(Mono.defer(() -> connect(member)), MIN_BACKOFF, MAX_BACKOFF, time)
                 .subscribe());
     }

@@ -3,8 +3,12 @@ package dev.inlay.placement;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.Placement.MoveListener;
+import dev.inlay.placement.internal.TypeCollisions;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What sessions have in common.
@@ -13,10 +17,24 @@ import java.util.function.Supplier;
  * @param hosted returns the actor types that it hosts
  * @param directory receives what the service says
  * @param listener deactivates actors that have moved
+ * @param collisions outlasts the session, so that a reconnection does not repeat their reports
  */
 record PlacementMember(
         AppIdentity app,
         PeerAddress self,
         Supplier<Set<String>> hosted,
         PlacementDirectory directory,
-        MoveListener listener) {}
+        MoveListener listener,
+        TypeCollisions collisions) {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor.placement");
+
+    /** Creates the tables as {@link HostTables#of} does, and logs the actor types that this application shares with others. */
+    HostTables tables(Map<String, Map<String, String>> appIds, long replicationFactor) {
+        HostTables tables = HostTables.of(appIds, replicationFactor, self);
+        collisions.newIn(tables.members().entrySet().stream().map(host -> Map.entry(host.getKey().appId(), host.getValue()))).stream()
+                .filter(collision -> collision.appIds().contains(app.appId()))
+                .forEach(collision -> LOG.error("In namespace {}, {}", app.namespaceOrDefault(), collision.describe()));
+        return tables;
+    }
+}

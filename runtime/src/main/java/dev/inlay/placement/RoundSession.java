@@ -114,7 +114,7 @@ final class RoundSession implements PlacementSession {
             Map<String, String> hosts = appIds.computeIfAbsent(type, first -> new HashMap<>());
             table.getLoadMapMap().forEach((name, host) -> hosts.put(name, host.getId()));
         });
-        return HostTables.of(appIds, message.getReplicationFactor(), member.self());
+        return member.tables(appIds, message.getReplicationFactor());
     }
 
     private Mono<Void> update(HostTables next) {

@@ -172,7 +172,7 @@ final class VersionedSession implements PlacementSession {
         assignment.getHostsList().forEach(host -> host.getActorTypesList()
                 .forEach(type ->
                         appIds.computeIfAbsent(type, first -> new HashMap<>()).put(host.getName(), host.getAppId())));
-        tables = HostTables.of(appIds, assignment.getReplicationFactor(), member.self());
+        tables = member.tables(appIds, assignment.getReplicationFactor());
         held = HeldActorRules.of(
                 assignment.getHeldActorsList(), HostTables.pointsPerHost(assignment.getReplicationFactor()));
         localTypes.addAll(tables.localTypes());

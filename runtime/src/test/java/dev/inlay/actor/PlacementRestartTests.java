@@ -2,7 +2,9 @@ package dev.inlay.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.component.LogLines;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -314,6 +316,28 @@ class PlacementRestartTests {
 
         assertThat(inner).isCompletedWithValue(OK);
         assertThat(events).containsExactly("remote add");
+    }
+
+    @Test
+    void aTypeThatThisApplicationSharesWithAnotherIsReportedOnceWithBothNames() {
+        ActorKey cart = cart(false);
+        try (LogLines log = new LogLines("dapr.runtime.actor.placement")) {
+            for (int version = 2; version <= 3; version++) {
+                Assignment.Builder shared = assignment(version, SELF)
+                        .addHosts(AssignedHost.newBuilder().setName(OTHER).setAppId("wholesale").addActorTypes("Cart").addActorTypes("Pallet"))
+                        .addHosts(AssignedHost.newBuilder().setName("10.0.0.10:50002").setAppId("depot").addActorTypes("Pallet"));
+                service.stream.tryEmitNext(PlacementMessage.newBuilder().setAssignment(shared).build());
+            }
+
+            assertThat(log.at(Level.ERROR)).singleElement().asString().contains("'Cart' is hosted by several applications: lab, wholesale");
+        }
+        CompletableFuture<InvokeResponse> chosen =
+                actors.invoke(cart, new InvokeRequest("", "PUT", "add").withHeader(ActorClient.APP_ID_HEADER, "lab")).toFuture();
+        clock.advanceTimeBy(Duration.ofSeconds(5));
+        assertThat(chosen)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("in the application 'lab': placement gives the actor to the application 'wholesale'");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.placement.internal.TypeCollisions;
 import dev.inlay.protocol.inlay.placement.v1.HostStatus;
 import dev.inlay.protocol.inlay.placement.v1.PlacementMessage;
 import dev.inlay.protocol.placement.v1.Host;
@@ -45,7 +46,7 @@ class RoundSessionTests {
                     return types;
                 },
                 new PlacementDirectory(),
-                (types, isConnected) -> Mono.empty());
+                (types, isConnected) -> Mono.empty(), new TypeCollisions());
         RoundSession session = new RoundSession(member, new RecordingTransport(), LIMIT, TimeSource.system());
         other[0] = new Thread(() -> {
             hosted = Set.of("Cart");
@@ -67,7 +68,7 @@ class RoundSessionTests {
                 PeerAddress.parse("127.0.0.1:50002"),
                 Set::of,
                 new PlacementDirectory(),
-                (types, isConnected) -> Mono.empty());
+                (types, isConnected) -> Mono.empty(), new TypeCollisions());
         RoundSession session = new RoundSession(
                 member, new RecordingTransport(ScriptedPlacementService.order("lock", 7)), LIMIT, TimeSource.of(clock));
 

@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.placement;
 
 import dev.inlay.controlplane.placement.DisseminationRounds.Operation;
+import dev.inlay.placement.internal.TypeCollisions;
 import dev.inlay.protocol.inlay.placement.v1.Draining;
 import dev.inlay.protocol.inlay.placement.v1.PlacementMessage;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
@@ -8,6 +9,7 @@ import dev.inlay.time.TimeSource;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -36,6 +38,8 @@ final class ConnectedNamespace {
     private final OrderSender sender;
     private final NamespacePlacement placement;
     private final Disposable.Swap timer = Disposables.swap();
+    private final TypeCollisions collisions = new TypeCollisions();
+    private long checkedVersion;
     private long timeout = NEVER;
     private volatile @Nullable Status closed;
 
@@ -137,9 +141,19 @@ final class ConnectedNamespace {
             action.accept(now);
             if (closed == null) {
                 startTimer(now);
+                reportCollisions(placement.table());
                 metrics.setHosts(name, placement.connectedHosts(), placement.hostsWithActors());
             }
         });
+    }
+
+    /** Inlay's runtimes report their own, but daprd does not. */
+    private void reportCollisions(HostTable table) {
+        if (table.version() != checkedVersion) {
+            checkedVersion = table.version();
+            collisions.newIn(table.hosts().stream().map(host -> Map.entry(host.appId(), host.actorTypes())))
+                    .forEach(collision -> LOG.error("In namespace {}, {}", name, collision.describe()));
+        }
     }
 
     private void startTimer(long now) {

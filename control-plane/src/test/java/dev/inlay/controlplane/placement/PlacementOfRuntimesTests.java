@@ -31,6 +31,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.netty.resources.LoopResources;
@@ -92,12 +95,12 @@ class PlacementOfRuntimesTests {
     }
 
     /** Joins as daprd does, and acknowledges the orders of one round. */
-    private static void joinAsDaprd(ManagedChannel channel) {
+    private static void joinAsDaprd(ManagedChannel channel, String appId) {
         HostConnection<Host, PlacementOrder> daprd =
                 new HostConnection<>(PlacementGrpc.newStub(channel)::reportDaprStatus);
         Host status = Host.newBuilder()
                 .setName(DAPRD)
-                .setId("shop")
+                .setId(appId)
                 .setNamespace("lab")
                 .setApiLevel(20)
                 .addEntities("Cart")
@@ -187,13 +190,31 @@ class PlacementOfRuntimesTests {
                 .usePlaintext()
                 .build();
         try {
-            joinAsDaprd(channel);
+            joinAsDaprd(channel, "shop");
 
             awaitSpread(List.of(first, second), FIRST, SECOND, DAPRD);
         } finally {
             channel.shutdownNow();
         }
         awaitSpread(List.of(first, second), FIRST, SECOND);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theServiceAndTheRuntimeReportATypeThatADaprdOfAnotherApplicationHostsToo(CapturedOutput output) {
+        awaitSpread(List.of(join(FIRST)), FIRST);
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .build();
+        try {
+            joinAsDaprd(channel, "wholesale");
+
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(output.getAll().lines())
+                    .filteredOn(line -> line.contains("In namespace lab, the actor type 'Cart' is hosted by several applications: shop, wholesale"))
+                    .hasSize(2));
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @Test

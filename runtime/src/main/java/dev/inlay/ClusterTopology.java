@@ -28,16 +28,22 @@ final class ClusterTopology implements Topology {
     private final Cluster cluster;
     private final JobScheduler scheduler;
 
-    ClusterTopology(InlayRuntimes.Builder builder, ClusterSettings settings, ComponentRegistry registry, String trustDomain) {
+    ClusterTopology(
+            InlayRuntimes.Builder builder, ClusterSettings settings, ComponentRegistry registry, String trustDomain) {
         ComponentHandle<ClusterStore> store = store(settings, registry);
         this.app = builder.options.app();
         this.cluster = new Cluster(settings, app, trustDomain, store, builder.time);
         this.scheduler = new ApplicationJobs(store, app)
-                .scheduler(new ActorStore(registry, builder.defaultActorStore), settings.lease(), builder.options.gracePeriod(), builder.time);
+                .scheduler(
+                        new ActorStore(registry, builder.defaultActorStore),
+                        settings.lease(),
+                        builder.options.gracePeriod(),
+                        builder.time);
     }
 
     static ComponentHandle<ClusterStore> store(ClusterSettings settings, ComponentRegistry registry) {
-        return Objects.requireNonNull(registry.find(ClusterStore.class, settings.store().name()));
+        return Objects.requireNonNull(
+                registry.find(ClusterStore.class, settings.store().name()));
     }
 
     @Override

@@ -118,7 +118,8 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 loops, credentials, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
         topology.onMemberGone(transport::abort);
         NameResolution resolution = new NameResolution(
-topology.nameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current().nextInt(count));
+                topology.nameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current()
+                        .nextInt(count));
         ReplaceablePolicies policies = new ReplaceablePolicies(plan.policies());
         this.renewPolicies = () -> policies.replaceWith(RuntimePlan.policies(builder, plan.manifests()));
         this.scheduler = topology.scheduler();

@@ -20,7 +20,8 @@ final class RuntimeScheduler {
         AppIdentity app = builder.options.app();
         ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         ClusterSettings cluster = builder.cluster;
-        FormerCluster former = cluster == null ? null : new ApplicationJobs(ClusterTopology.store(cluster, registry), app).asSource();
+        FormerCluster former =
+                cluster == null ? null : new ApplicationJobs(ClusterTopology.store(cluster, registry), app).asSource();
         JobScheduler own =
                 JobSchedulers.create(builder.scheduler, app, store, connector, builder.readiness, builder.time);
         return SchedulerMoves.to(own, builder.scheduler, builder.schedulerFile, former, app, store, builder.time);

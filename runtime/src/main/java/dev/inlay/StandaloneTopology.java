@@ -11,16 +11,22 @@ import dev.inlay.state.ActorStore;
 import org.jspecify.annotations.Nullable;
 
 /** The only instance of its application. It hosts all actors, triggers all jobs, and warns if it finds a second instance. */
-record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCredentials credentials) implements Topology {
+record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCredentials credentials)
+        implements Topology {
 
     StandaloneTopology(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
-        this(new LocalPlacement(builder.options.app().appId()), scheduler(builder, registry, connector), builder.credentials);
+        this(
+                new LocalPlacement(builder.options.app().appId()),
+                scheduler(builder, registry, connector),
+                builder.credentials);
     }
 
-    private static JobScheduler scheduler(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
+    private static JobScheduler scheduler(
+            InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
         JobScheduler local = RuntimeScheduler.create(builder, registry, connector);
         return builder.probesForSecondInstance
-                ? new SoleScheduler(local, builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time)
+                ? new SoleScheduler(
+                        local, builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time)
                 : local;
     }
 

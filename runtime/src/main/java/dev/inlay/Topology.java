@@ -25,13 +25,15 @@ import reactor.netty.resources.LoopResources;
 sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPlaneTopology {
 
     /** Chooses the topology, and creates its parts without connecting to anything. */
-    static Topology of(InlayRuntimes.Builder builder, ComponentRegistry registry, String trustDomain, LoopResources loops) {
+    static Topology of(
+            InlayRuntimes.Builder builder, ComponentRegistry registry, String trustDomain, LoopResources loops) {
         ClusterSettings cluster = builder.cluster;
         if (cluster != null && builder.isClusterMember()) {
             return new ClusterTopology(builder, cluster, registry, trustDomain);
         }
         ServiceConnector connector = new ServiceConnector(loops, builder.credentials);
-        return builder.placement.mode() == ServiceAddresses.Mode.LOCAL && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL
+        return builder.placement.mode() == ServiceAddresses.Mode.LOCAL
+                        && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL
                 ? new StandaloneTopology(builder, registry, connector)
                 : new ControlPlaneTopology(builder, registry, connector);
     }

@@ -124,9 +124,12 @@ final class ActiveActors {
             try {
                 place = actor.calls().enter(call.chain(), call.isReadOnly());
             } catch (CallQueue.ClosedException e) {
-                // The deactivation waits for the running turn, so a call of that turn must not wait for the deactivation.
+                // The deactivation waits for the running turn, so a call of that turn must not wait for the
+                // deactivation.
                 String cycle = cycle(actor, call.callers());
-                return cycle == null ? movedAfterEnd(actor) : Mono.error(InlayException.of(ActorError.CALL_CYCLE, cycle));
+                return cycle == null
+                        ? movedAfterEnd(actor)
+                        : Mono.error(InlayException.of(ActorError.CALL_CYCLE, cycle));
             }
             if (!isHere.getAsBoolean()) {
                 place.end();
@@ -269,9 +272,9 @@ final class ActiveActors {
         return actors.get(key);
     }
 
-    /** The active actors, including those that are being deactivated. */
-    Stream<ActorKey> keys() {
-        return actors.keySet().stream();
+    /** The actors that are being deactivated. */
+    Stream<ActorKey> ending() {
+        return actors.values().stream().filter(ActiveActor::isEnding).map(ActiveActor::key);
     }
 
     /** The number of active actors of a type. */
@@ -287,9 +290,11 @@ final class ActiveActors {
      * @param mayStay whether placement waits for an actor, so that its drain timeout does not apply
      */
     Mono<Void> deactivateMoved(Predicate<ActorKey> hasMoved, Predicate<ActiveActor> mayStay) {
-        return Mono.defer(() -> deactivateMoved(actors.values().stream()
-                .filter(actor -> hasMoved.test(actor.key()))
-                .toList(), mayStay));
+        return Mono.defer(() -> deactivateMoved(
+                actors.values().stream()
+                        .filter(actor -> hasMoved.test(actor.key()))
+                        .toList(),
+                mayStay));
     }
 
     /** Deactivates all actors at once, because other instances may run them already. Cancels their calls. Never fails. */
@@ -304,10 +309,13 @@ final class ActiveActors {
     }
 
     private Mono<Void> deactivateMoved(List<ActiveActor> moved, Predicate<ActiveActor> mayStay) {
-        deactivations.begin(moved, actor -> {
-            listener.actorMoved(actor.key().type());
-            return actor.settings().drainTimeout();
-        }, mayStay);
+        deactivations.begin(
+                moved,
+                actor -> {
+                    listener.actorMoved(actor.key().type());
+                    return actor.settings().drainTimeout();
+                },
+                mayStay);
         Mono<Void> end = forAll(moved, ActiveActor::end);
         Mono<Void> callsEnd = forAll(moved, actor -> actor.calls().close());
         Mono<Long> delay = Mono.delay(moveTimeout, time.scheduler());

@@ -93,7 +93,7 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     context.app(), placement, hosting, active, router, states, context.scheduler(), context.time());
         }
 
-        /** Only a cluster keeps applications apart; see {@link dev.inlay.placement.internal.TypeCollisions}. */
+        /** Only a cluster keeps applications apart; see {@code TypeCollisions}. */
         private @Nullable String ownAppId(String type) {
             return placement instanceof MemberPlacement && hosting.canHost(type)
                     ? context.app().appId()

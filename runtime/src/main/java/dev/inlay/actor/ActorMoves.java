@@ -35,7 +35,8 @@ final class ActorMoves implements Placement.MoveListener {
     public Mono<Void> moved(Set<String> types, boolean isConnected) {
         long start = time.nanoTime();
         return isConnected
-                ? active.deactivateMoved(actor -> types.contains(actor.type()) && hasMoved(actor), actor -> mayStay(actor, start))
+                ? active.deactivateMoved(
+                        actor -> types.contains(actor.type()) && hasMoved(actor), actor -> mayStay(actor, start))
                 : active.cancelAll();
     }
 
@@ -53,7 +54,8 @@ final class ActorMoves implements Placement.MoveListener {
 
     @Override
     public @Nullable Set<Map.Entry<String, String>> draining(int limit) {
-        Set<Map.Entry<String, String>> actors = active.keys()
+        // A call that races with a move can leave an activation that never runs, and for which nobody must wait.
+        Set<Map.Entry<String, String>> actors = active.ending()
                 .filter(this::hasMoved)
                 .limit(limit + 1L)
                 .map(actor -> Map.entry(actor.type(), actor.id()))

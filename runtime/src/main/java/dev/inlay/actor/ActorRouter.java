@@ -200,13 +200,16 @@ final class ActorRouter implements IncomingActorCalls {
                 .doOnError(error -> isLocal.set(!(error instanceof ActorMovedException)));
         return withRetries(
                         actor,
-                        () -> route(applications.target(actor, MessageHeaders.empty()), () -> null, here, there -> remote.remind(
-                                        there.address(), there.appId(), message(actor, reminder))
-                                .thenReturn(ActorHost.TriggerResult.CONTINUE)
-                                .onErrorResume(
-                                        error -> String.valueOf(error.getMessage())
-                                                .endsWith(CANCELLED),
-                                        cancelled -> Mono.just(ActorHost.TriggerResult.CANCEL))))
+                        () -> route(
+                                applications.target(actor, MessageHeaders.empty()),
+                                () -> null,
+                                here,
+                                there -> remote.remind(there.address(), there.appId(), message(actor, reminder))
+                                        .thenReturn(ActorHost.TriggerResult.CONTINUE)
+                                        .onErrorResume(
+                                                error -> String.valueOf(error.getMessage())
+                                                        .endsWith(CANCELLED),
+                                                cancelled -> Mono.just(ActorHost.TriggerResult.CANCEL))))
                 .doOnSuccess(result -> listener.reminderDelivered(actor.type(), true))
                 .doOnError(error -> listener.reminderDelivered(actor.type(), false))
                 .onErrorMap(
@@ -300,8 +303,12 @@ final class ActorRouter implements IncomingActorCalls {
     }
 
     private Mono<InvokeResponse> routeCall(
-            Target target, InvokeRequest request, RefCountedPermit permit, Function<ActorLocation, Mono<InvokeResponse>> there) {
-        Function<BooleanSupplier, Mono<InvokeResponse>> here = isHere -> callHere(target.actor(), request, isHere, permit);
+            Target target,
+            InvokeRequest request,
+            RefCountedPermit permit,
+            Function<ActorLocation, Mono<InvokeResponse>> there) {
+        Function<BooleanSupplier, Mono<InvokeResponse>> here =
+                isHere -> callHere(target.actor(), request, isHere, permit);
         return route(target, () -> nested.call(target.actor(), request, here), here, there);
     }
 
@@ -312,7 +319,10 @@ final class ActorRouter implements IncomingActorCalls {
      * @param here is called with a condition that is false as soon as the actor may have moved
      */
     private <T> Mono<T> route(
-            Target target, Supplier<@Nullable Mono<T>> asNested, Function<BooleanSupplier, Mono<T>> here, Function<ActorLocation, Mono<T>> there) {
+            Target target,
+            Supplier<@Nullable Mono<T>> asNested,
+            Function<BooleanSupplier, Mono<T>> here,
+            Function<ActorLocation, Mono<T>> there) {
         ActorKey actor = target.actor();
         return Mono.defer(() -> {
                     int epoch = placement.epoch();
@@ -435,7 +445,9 @@ final class ActorRouter implements IncomingActorCalls {
     public Mono<InvokeResponse> invoke(String type, String id, InvokeRequest request) {
         ActorKey actor = new ActorKey(type, id);
         return telemetry.observeReceivedActorCall(type, id, request, traced -> admitted(
-                        actor, traced, permit -> routeCall(new Target(actor, null), traced, permit, ActorRouter::refuse))
+                        actor,
+                        traced,
+                        permit -> routeCall(new Target(actor, null), traced, permit, ActorRouter::refuse))
                 .onErrorMap(ActorRouter::failed));
     }
 

@@ -63,7 +63,8 @@ final class Deactivations {
         Flux<ActiveActor> drained = Flux.create(sink -> forAll(
                         ending,
                         actor -> Mono.defer(() -> actor.beginDeactivation()
-                                ? drain(actor, deadline(drainTimeout.apply(actor), () -> mayStay.test(actor))).doOnSuccess(ended -> endOrQueue(actor, sink))
+                                ? drain(actor, deadline(drainTimeout.apply(actor), () -> mayStay.test(actor)))
+                                        .doOnSuccess(ended -> endOrQueue(actor, sink))
                                 : Mono.empty()))
                 .subscribe(null, sink::error, sink::complete));
         drained.flatMap(this::endOnce, MAX_CONCURRENCY).subscribe();
@@ -92,7 +93,9 @@ final class Deactivations {
     private Mono<Long> deadline(Duration drainTimeout, BooleanSupplier mayStay) {
         return Mono.delay(drainTimeout, time.scheduler())
                 .flatMap(passed -> mayStay.getAsBoolean()
-                        ? Mono.delay(STAY_CHECK_INTERVAL, time.scheduler()).repeat(mayStay).last()
+                        ? Mono.delay(STAY_CHECK_INTERVAL, time.scheduler())
+                                .repeat(mayStay)
+                                .last()
                         : Mono.just(passed));
     }
 
@@ -100,12 +103,10 @@ final class Deactivations {
         actor.closeTimers();
         Mono<Void> callsEnd = actor.calls().close();
         actor.releaseHold();
-        return callsEnd.timeout(
-                deadline,
-                Mono.defer(() -> {
-                    actor.cancelCalls(new ActiveActors.CancelledException());
-                    return callsEnd;
-                }));
+        return callsEnd.timeout(deadline, Mono.defer(() -> {
+            actor.cancelCalls(new ActiveActors.CancelledException());
+            return callsEnd;
+        }));
     }
 
     private Mono<Void> endOnce(ActiveActor actor) {

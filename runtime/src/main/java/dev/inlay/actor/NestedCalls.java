@@ -35,20 +35,24 @@ final class NestedCalls {
      * @param here makes the call in this instance while a condition holds
      * @return null if the call is not nested, or the actor is not moving from or to this instance
      */
-    @Nullable Mono<InvokeResponse> call(ActorKey actor, InvokeRequest request, Function<BooleanSupplier, Mono<InvokeResponse>> here) {
+    @Nullable Mono<InvokeResponse> call(
+            ActorKey actor, InvokeRequest request, Function<BooleanSupplier, Mono<InvokeResponse>> here) {
         if (!actors.hosts(actor.type())) {
             return null;
         }
         String chain = request.headers().first(ActorRouter.CHAIN_HEADER);
         ActiveActor leaving = actors.find(actor);
         if (leaving != null && leaving.isEnding()) {
-            boolean isNested = leaving.calls().depth(chain) > 0 || ActiveActors.cycle(leaving, TurnChain.of(request.headers())) != null;
+            boolean isNested = leaving.calls().depth(chain) > 0
+                    || ActiveActors.cycle(leaving, TurnChain.of(request.headers())) != null;
             if (isNested) {
                 return here.apply(() -> leaving.equals(actors.find(actor)));
             }
         }
         // Only the previous host knows which chain is running.
-        boolean mayBeNested = (chain != null && actors.type(actor.type()).settings().maxCallDepth() > 0) || TurnChain.of(request.headers()).names(actor);
+        boolean mayBeNested =
+                (chain != null && actors.type(actor.type()).settings().maxCallDepth() > 0)
+                        || TurnChain.of(request.headers()).names(actor);
         return mayBeNested && isArriving(actor) ? forward(actor, request) : null;
     }
 
@@ -61,6 +65,7 @@ final class NestedCalls {
         return previous == null
                 ? Mono.empty()
                 : remote.invoke(previous.address(), previous.appId(), actor.type(), actor.id(), request)
-                        .onErrorComplete(error -> error instanceof PeerException failure && ActorRouter.isRefused(failure));
+                        .onErrorComplete(
+                                error -> error instanceof PeerException failure && ActorRouter.isRefused(failure));
     }
 }

@@ -78,10 +78,9 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
         return isDrained.get() ? Set.of() : listener().draining(limit);
     }
 
-    /** The members wait for each other without a timeout, as long as they renew their leases. */
     @Override
     public boolean canWaitForTurns() {
-        return true;
+        return member.canWaitForTurns();
     }
 
     @Override

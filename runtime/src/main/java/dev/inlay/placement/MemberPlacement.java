@@ -24,6 +24,11 @@ public interface MemberPlacement extends Placement {
         /** Publishes the address and the types. Completes when all members know them, or when that takes too long. */
         Mono<Void> announce();
 
+        /** As {@link Placement#canWaitForTurns}. */
+        default boolean canWaitForTurns() {
+            return true;
+        }
+
         /** The address of the member that reports this actor as draining; null if none does. */
         default @Nullable String drainingHost(String type, String id) {
             return null;

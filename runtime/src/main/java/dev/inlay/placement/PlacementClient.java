@@ -76,7 +76,8 @@ public final class PlacementClient extends TablePlacement {
 
     @Override
     public void start(PeerAddress self) {
-        PlacementMember member = new PlacementMember(app, self, this::hostedTypes, directory, listener(), new TypeCollisions());
+        PlacementMember member =
+                new PlacementMember(app, self, this::hostedTypes, directory, listener(), new TypeCollisions());
         connecting.update(Sessions.keepOpen(Mono.defer(() -> connect(member)), MIN_BACKOFF, MAX_BACKOFF, time)
                 .subscribe());
     }

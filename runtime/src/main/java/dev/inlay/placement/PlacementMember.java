@@ -32,7 +32,10 @@ record PlacementMember(
     /** Creates the tables as {@link HostTables#of} does, and logs the actor types that this application shares with others. */
     HostTables tables(Map<String, Map<String, String>> appIds, long replicationFactor) {
         HostTables tables = HostTables.of(appIds, replicationFactor, self);
-        collisions.newIn(tables.members().entrySet().stream().map(host -> Map.entry(host.getKey().appId(), host.getValue()))).stream()
+        collisions
+                .newIn(tables.members().entrySet().stream()
+                        .map(host -> Map.entry(host.getKey().appId(), host.getValue())))
+                .stream()
                 .filter(collision -> collision.appIds().contains(app.appId()))
                 .forEach(collision -> LOG.error("In namespace {}, {}", app.namespaceOrDefault(), collision.describe()));
         return tables;

@@ -261,7 +261,7 @@ class ActiveActorsTests {
         call(actors, "call", Mono.never());
         actors.deactivateMoved(key -> true, actor -> false).subscribe();
         clock.advanceTimeBy(Duration.ofSeconds(1));
-        assertThat(actors.keys()).containsExactly(ACTOR);
+        assertThat(actors.ending()).containsExactly(ACTOR);
     }
 
     @ParameterizedTest

@@ -54,7 +54,8 @@ class JoiningHostTests implements OutgoingActorCalls {
 
         final PeerAddress address;
         final MemberPlacement placement = Placements.ofMembers(this, 0);
-        final SimulatedInstance instance = new SimulatedInstance(store, placement, JoiningHostTests.this, TimeSource.of(clock));
+        final SimulatedInstance instance =
+                new SimulatedInstance(store, placement, JoiningHostTests.this, TimeSource.of(clock));
 
         Host(String name) {
             address = new PeerAddress(name, 50002);
@@ -98,7 +99,9 @@ class JoiningHostTests implements OutgoingActorCalls {
 
         @Override
         public Mono<Void> deactivate(ActorKey actor) {
-            return Mono.delay(deactivationTime, clock).doOnNext(over -> events.add(address.host() + " deactivated")).then();
+            return Mono.delay(deactivationTime, clock)
+                    .doOnNext(over -> events.add(address.host() + " deactivated"))
+                    .then();
         }
 
         @Override
@@ -120,8 +123,12 @@ class JoiningHostTests implements OutgoingActorCalls {
     }
 
     @Override
-    public Mono<InvokeResponse> invoke(PeerAddress address, String appId, String type, String id, InvokeRequest request) {
-        return (address.equals(old.address) ? old : joiner).instance.port().invoke(type, id, request)
+    public Mono<InvokeResponse> invoke(
+            PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+        return (address.equals(old.address) ? old : joiner)
+                .instance
+                .port()
+                .invoke(type, id, request)
                 .onErrorMap(error -> PeerFailures.internal(ErrorMessages.of(error)));
     }
 
@@ -135,7 +142,8 @@ class JoiningHostTests implements OutgoingActorCalls {
     }
 
     private void followWithBoth() {
-        Map<String, Map<String, String>> hosts = Map.of("Cart", Map.of(old.address.toString(), "lab", joiner.address.toString(), "lab"));
+        Map<String, Map<String, String>> hosts =
+                Map.of("Cart", Map.of(old.address.toString(), "lab", joiner.address.toString(), "lab"));
         old.placement.follow(hosts, Set.of());
         clock.advanceTime();
         joiner.placement.follow(hosts, draining());
@@ -149,9 +157,13 @@ class JoiningHostTests implements OutgoingActorCalls {
 
     /** Starts a slow call of the first of two actors that then move to the new host. */
     private Move joinDuringSlowCall(ActorType type) {
-        List.of(old, joiner).forEach(host -> host.instance.client(ActorRegistry.class).register(List.of(type), host));
+        List.of(old, joiner)
+                .forEach(host -> host.instance.client(ActorRegistry.class).register(List.of(type), host));
         followWithBoth();
-        List<String> ids = IntStream.range(0, 100).mapToObj(Integer::toString).filter(id -> joiner.placement.belongsHere("Cart", id)).toList();
+        List<String> ids = IntStream.range(0, 100)
+                .mapToObj(Integer::toString)
+                .filter(id -> joiner.placement.belongsHere("Cart", id))
+                .toList();
         old.placement.follow(Map.of("Cart", Map.of(old.address.toString(), "lab")), Set.of());
         CompletableFuture<InvokeResponse> call = old.call(ids.get(0), "slow");
         followWithBoth();
@@ -201,7 +213,9 @@ class JoiningHostTests implements OutgoingActorCalls {
     @Test
     void aReentrantChainContinuesAtThePreviousHostAndOtherChainsWait() {
         Move move = joinDuringSlowCall(REENTRANT);
-        MessageHeaders otherChain = MessageHeaders.empty().toBuilder().set(ActorRouter.CHAIN_HEADER, "other").build();
+        MessageHeaders otherChain = MessageHeaders.empty().toBuilder()
+                .set(ActorRouter.CHAIN_HEADER, "other")
+                .build();
 
         CompletableFuture<InvokeResponse> next = joiner.call(move.busy, "next", otherChain);
         assertThat(old.call(move.busy, "direct", slowTurn)).isCompletedWithValue(OK);
@@ -232,6 +246,7 @@ class JoiningHostTests implements OutgoingActorCalls {
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .havingCause()
-                .isInstanceOfSatisfying(InlayException.class, error -> assertThat(error.code()).isEqualTo(ActorError.CALL_CYCLE)));
+                .isInstanceOfSatisfying(
+                        InlayException.class, error -> assertThat(error.code()).isEqualTo(ActorError.CALL_CYCLE)));
     }
 }

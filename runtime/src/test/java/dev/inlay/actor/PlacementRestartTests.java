@@ -81,7 +81,8 @@ class PlacementRestartTests {
                     opened.tryEmitNext(PlacementMessage.newBuilder()
                             .setLease(Lease.newBuilder()
                                     .setRenewal(received.getRenewal())
-                                    .setDurationMillis(10_000).setWaitsForDraining(waitsForDraining))
+                                    .setDurationMillis(10_000)
+                                    .setWaitsForDraining(waitsForDraining))
                             .build());
                 });
                 return opened.asFlux();
@@ -151,8 +152,9 @@ class PlacementRestartTests {
     }
 
     private void assign(long version, String... hosts) {
-        service.stream.tryEmitNext(
-                PlacementMessage.newBuilder().setAssignment(assignment(version, hosts)).build());
+        service.stream.tryEmitNext(PlacementMessage.newBuilder()
+                .setAssignment(assignment(version, hosts))
+                .build());
         clock.advanceTime();
     }
 
@@ -301,14 +303,19 @@ class PlacementRestartTests {
         ActorKey cart = cart(true);
         service.stream.tryEmitNext(PlacementMessage.newBuilder()
                 .setAssignment(assignment(2, SELF, OTHER)
-                        .addHeldActors(HeldActors.newBuilder().setActorType("Cart").addHosts(OTHER).addHolders(OTHER)))
+                        .addHeldActors(HeldActors.newBuilder()
+                                .setActorType("Cart")
+                                .addHosts(OTHER)
+                                .addHolders(OTHER)))
                 .build());
         CompletableFuture<InvokeResponse> inner = actors.invoke(
                         cart, new InvokeRequest("", "PUT", "add").withHeader(ActorRouter.CHAIN_HEADER, "chain"))
                 .toFuture();
         assertThat(inner).isNotDone();
 
-        Draining.Builder report = Draining.newBuilder().setVersion(2).addActors(DrainingActor.newBuilder().setType("Cart").setId(cart.id()));
+        Draining.Builder report = Draining.newBuilder()
+                .setVersion(2)
+                .addActors(DrainingActor.newBuilder().setType("Cart").setId(cart.id()));
         service.stream.tryEmitNext(PlacementMessage.newBuilder()
                 .setDrainingHost(DrainingHost.newBuilder().setName(OTHER).setDraining(report))
                 .build());
@@ -324,20 +331,33 @@ class PlacementRestartTests {
         try (LogLines log = new LogLines("dapr.runtime.actor.placement")) {
             for (int version = 2; version <= 3; version++) {
                 Assignment.Builder shared = assignment(version, SELF)
-                        .addHosts(AssignedHost.newBuilder().setName(OTHER).setAppId("wholesale").addActorTypes("Cart").addActorTypes("Pallet"))
-                        .addHosts(AssignedHost.newBuilder().setName("10.0.0.10:50002").setAppId("depot").addActorTypes("Pallet"));
-                service.stream.tryEmitNext(PlacementMessage.newBuilder().setAssignment(shared).build());
+                        .addHosts(AssignedHost.newBuilder()
+                                .setName(OTHER)
+                                .setAppId("wholesale")
+                                .addActorTypes("Cart")
+                                .addActorTypes("Pallet"))
+                        .addHosts(AssignedHost.newBuilder()
+                                .setName("10.0.0.10:50002")
+                                .setAppId("depot")
+                                .addActorTypes("Pallet"));
+                service.stream.tryEmitNext(
+                        PlacementMessage.newBuilder().setAssignment(shared).build());
             }
 
-            assertThat(log.at(Level.ERROR)).singleElement().asString().contains("'Cart' is hosted by several applications: lab, wholesale");
+            assertThat(log.at(Level.ERROR))
+                    .singleElement()
+                    .asString()
+                    .contains("'Cart' is hosted by several applications: lab, wholesale");
         }
-        CompletableFuture<InvokeResponse> chosen =
-                actors.invoke(cart, new InvokeRequest("", "PUT", "add").withHeader(ActorClient.APP_ID_HEADER, "lab")).toFuture();
+        CompletableFuture<InvokeResponse> chosen = actors.invoke(
+                        cart, new InvokeRequest("", "PUT", "add").withHeader(ActorClient.APP_ID_HEADER, "lab"))
+                .toFuture();
         clock.advanceTimeBy(Duration.ofSeconds(5));
         assertThat(chosen)
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
-                .withMessageContaining("in the application 'lab': placement gives the actor to the application 'wholesale'");
+                .withMessageContaining(
+                        "in the application 'lab': placement gives the actor to the application 'wholesale'");
     }
 
     @Test

@@ -46,7 +46,8 @@ class RoundSessionTests {
                     return types;
                 },
                 new PlacementDirectory(),
-                (types, isConnected) -> Mono.empty(), new TypeCollisions());
+                (types, isConnected) -> Mono.empty(),
+                new TypeCollisions());
         RoundSession session = new RoundSession(member, new RecordingTransport(), LIMIT, TimeSource.system());
         other[0] = new Thread(() -> {
             hosted = Set.of("Cart");
@@ -68,7 +69,8 @@ class RoundSessionTests {
                 PeerAddress.parse("127.0.0.1:50002"),
                 Set::of,
                 new PlacementDirectory(),
-                (types, isConnected) -> Mono.empty(), new TypeCollisions());
+                (types, isConnected) -> Mono.empty(),
+                new TypeCollisions());
         RoundSession session = new RoundSession(
                 member, new RecordingTransport(ScriptedPlacementService.order("lock", 7)), LIMIT, TimeSource.of(clock));
 

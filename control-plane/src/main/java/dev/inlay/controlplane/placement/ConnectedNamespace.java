@@ -151,7 +151,8 @@ final class ConnectedNamespace {
     private void reportCollisions(HostTable table) {
         if (table.version() != checkedVersion) {
             checkedVersion = table.version();
-            collisions.newIn(table.hosts().stream().map(host -> Map.entry(host.appId(), host.actorTypes())))
+            collisions
+                    .newIn(table.hosts().stream().map(host -> Map.entry(host.appId(), host.actorTypes())))
                     .forEach(collision -> LOG.error("In namespace {}, {}", name, collision.describe()));
         }
     }

@@ -123,7 +123,10 @@ final class PlacementMessages {
 
     static PlacementMessage lease(long renewal, Duration duration, boolean waitsForDraining) {
         return PlacementMessage.newBuilder()
-                .setLease(Lease.newBuilder().setRenewal(renewal).setDurationMillis(duration.toMillis()).setWaitsForDraining(waitsForDraining))
+                .setLease(Lease.newBuilder()
+                        .setRenewal(renewal)
+                        .setDurationMillis(duration.toMillis())
+                        .setWaitsForDraining(waitsForDraining))
                 .build();
     }
 }

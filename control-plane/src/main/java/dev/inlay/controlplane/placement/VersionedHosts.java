@@ -98,7 +98,8 @@ final class VersionedHosts {
         Member member = members.get(stream);
         return member != null
                 && (member.sent <= member.acknowledged
-                        || (member.sent - member.acknowledged <= MAX_VERSIONS_BEHIND && claims.isOnlyClaimant(stream, member.host.name())));
+                        || (member.sent - member.acknowledged <= MAX_VERSIONS_BEHIND
+                                && claims.isOnlyClaimant(stream, member.host.name())));
     }
 
     /** Restarts the timeout of a host that follows the latest version except for some actors, counted from its next status. */

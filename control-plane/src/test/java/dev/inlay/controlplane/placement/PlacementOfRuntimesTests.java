@@ -12,6 +12,7 @@ import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.GrpcPlacementTransport;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.PlacementClient;
+import dev.inlay.process.log.LogOutput;
 import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.HostOperation;
 import dev.inlay.protocol.placement.v1.PlacementGrpc;
@@ -19,7 +20,9 @@ import dev.inlay.protocol.placement.v1.PlacementOrder;
 import dev.inlay.time.TimeSource;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +34,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.netty.resources.LoopResources;
@@ -200,20 +200,25 @@ class PlacementOfRuntimesTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void theServiceAndTheRuntimeReportATypeThatADaprdOfAnotherApplicationHostsToo(CapturedOutput output) {
-        awaitSpread(List.of(join(FIRST)), FIRST);
+    void theServiceAndTheRuntimeReportATypeThatADaprdOfAnotherApplicationHostsToo() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        LogOutput.ofProcess().redirectTo(log);
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .build();
         try {
+            awaitSpread(List.of(join(FIRST)), FIRST);
             joinAsDaprd(channel, "wholesale");
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(output.getAll().lines())
-                    .filteredOn(line -> line.contains("In namespace lab, the actor type 'Cart' is hosted by several applications: shop, wholesale"))
-                    .hasSize(2));
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                            log.toString(StandardCharsets.UTF_8).lines())
+                    .filteredOn(line ->
+                            line.contains("the actor type 'Cart' is hosted by several applications: shop, wholesale"))
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("level=error")));
         } finally {
             channel.shutdownNow();
+            LogOutput.ofProcess().redirectTo(System.out);
         }
     }
 

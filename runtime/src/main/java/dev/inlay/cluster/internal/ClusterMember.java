@@ -26,7 +26,11 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     /** From the end of a lease until the eviction, and until the others have read of it, with a reserve. */
     private static final Duration EVICTION_DELAY = Duration.ofSeconds(4);
 
+    /** How long the draining actors may be too many to report. Idle ones among them end within this time. */
+    private static final Duration MAX_UNREPORTED = Duration.ofSeconds(10);
+
     private final AppIdentity app;
+    private final TimeSource time;
     private final Duration lease;
     private final Membership membership;
     private final MemberPlacement placement;
@@ -36,6 +40,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private volatile Consumer<PeerAddress> goneListener = address -> {};
     private volatile MemberList list;
     private volatile @Nullable String conflict;
+    private volatile @Nullable Long unreportedSince;
     private Map<String, Map<String, String>> hosts = Map.of();
 
     /**
@@ -45,6 +50,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
      */
     ClusterMember(String id, AppIdentity app, Mono<Void> joined, Duration lease, int pointsPerHost, TimeSource time) {
         this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
+        this.time = time;
         this.lease = lease;
         this.list = MemberList.empty(id);
         this.membership = new Membership(id, this, lease, time);
@@ -177,7 +183,20 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     @Override
     public String draining() {
-        return DrainingActors.write(placement.draining(DrainingActors.MAX_ACTORS));
+        String report = DrainingActors.write(placement.draining(DrainingActors.MAX_ACTORS));
+        if (!report.equals(DrainingActors.TOO_MANY)) {
+            unreportedSince = null;
+        } else if (unreportedSince == null) {
+            unreportedSince = time.nanoTime();
+        }
+        return report;
+    }
+
+    /** Without a report the others hold all moved actors, for which the busy ones may be waiting. */
+    @Override
+    public boolean canWaitForTurns() {
+        Long since = unreportedSince;
+        return since == null || time.since(since).compareTo(MAX_UNREPORTED) < 0;
     }
 
     @Override

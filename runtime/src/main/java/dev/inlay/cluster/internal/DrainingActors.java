@@ -17,7 +17,7 @@ final class DrainingActors {
     /** Every member reads it several times a second. */
     private static final int MAX_BYTES = 32 << 10;
 
-    private static final String TOO_MANY = "*";
+    static final String TOO_MANY = "*";
     private static final TypeRef<List<List<String>>> PAIRS = new TypeRef<>() {};
 
     private DrainingActors() {}

@@ -148,11 +148,30 @@ class ClusterSimulationTests {
         run(ofSeconds(10));
 
         assertThat(unanswered()).isOne();
-        assertThat(ids().stream().map(id -> instances.get(1).placement.drainingHost(TYPE, id)).filter(Objects::nonNull))
+        assertThat(ids().stream()
+                        .map(id -> instances.get(1).placement.drainingHost(TYPE, id))
+                        .filter(Objects::nonNull))
                 .extracting(ActorLocation::address)
                 .containsExactly(instances.get(0).address);
         assertThat(database.statements).isLessThan(40);
         assertThat(timeUntilAllAnswer()).isBetween(ofSeconds(29), ofSeconds(34));
+    }
+
+    @Test
+    void actorsThatAreTooManyToReportMayStayForTenSeconds() {
+        startSettled(1);
+        SimulatedInstance first = instances.get(0);
+        IntStream.range(0, 10_000).forEach(id -> first.activate("busy-" + id));
+        drainTime = () -> ofSeconds(20);
+
+        start();
+        clock.advance(ofSeconds(9));
+        assertThat(first.placement.canWaitForTurns()).isTrue();
+        clock.advance(ofSeconds(4));
+        assertThat(first.placement.canWaitForTurns()).isFalse();
+        clock.advance(ofSeconds(12));
+
+        assertThat(first.placement.canWaitForTurns()).isTrue();
     }
 
     @Test

@@ -15,8 +15,11 @@ class MemberListTests {
     void aDrainingActorHoldsUpNoActorOfAnotherApplicationWithTheSameTypeAndId() {
         AppIdentity wholesale = new AppIdentity("wholesale", "default");
         Set<Map.Entry<String, String>> busy = Set.of(Map.entry("Cart", "42"));
-        String description = new MemberDescription(wholesale, new PeerAddress("other", 50002), true, Set.of("Cart"), Map.of()).toJson();
-        MemberStore.Row row = new MemberStore.Row("other", description, new MemberStore.Acknowledgement(7, DrainingActors.write(busy)));
+        String description = new MemberDescription(
+                        wholesale, new PeerAddress("other", 50002), true, Set.of("Cart"), Map.of())
+                .toJson();
+        MemberStore.Row row = new MemberStore.Row(
+                "other", description, new MemberStore.Acknowledgement(7, DrainingActors.write(busy)));
 
         MemberList list = MemberList.empty("self").next(new MemberStore.Snapshot(7, List.of(row)));
 

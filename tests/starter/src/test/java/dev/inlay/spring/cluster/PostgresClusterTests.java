@@ -222,11 +222,14 @@ class PostgresClusterTests {
         await().atMost(LIMIT).until(() -> shop.browsing.get() == calls.size());
 
         start(ShopApplication.class, "shop", "b");
-        await().atMost(LIMIT).until(() -> visitAll(actors).stream().anyMatch(visit -> visit.instance().equals("b")));
+        await().atMost(LIMIT).until(() -> visitAll(actors).stream()
+                .anyMatch(visit -> visit.instance().equals("b")));
         shop.closingTime.tryEmitEmpty();
 
-        assertThat(calls).allSatisfy(call -> assertThat(call).succeedsWithin(LIMIT).isEqualTo(new Visit("a", 1)));
-        assertThat(CUSTOMERS.stream().map(id -> actors.proxy(Customer.class, "busy-" + id).visit()))
+        assertThat(calls)
+                .allSatisfy(call -> assertThat(call).succeedsWithin(LIMIT).isEqualTo(new Visit("a", 1)));
+        assertThat(CUSTOMERS.stream()
+                        .map(id -> actors.proxy(Customer.class, "busy-" + id).visit()))
                 .containsOnly(new Visit("a", 2), new Visit("b", 2));
     }
 

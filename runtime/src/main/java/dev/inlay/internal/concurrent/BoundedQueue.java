@@ -7,10 +7,10 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** A FIFO queue with a {@link QueueLimit}, from which any entry can be removed in constant time. Not thread-safe. */
-final class BoundedQueue<E extends BoundedQueue.Sized> {
+public final class BoundedQueue<E extends BoundedQueue.Sized> {
 
     /** An entry, which is compared by identity. */
-    interface Sized {
+    public interface Sized {
         long bytes();
     }
 
@@ -20,13 +20,13 @@ final class BoundedQueue<E extends BoundedQueue.Sized> {
     private long bytes;
     private boolean isClosed;
 
-    BoundedQueue(String name, QueueLimit limit) {
+    public BoundedQueue(String name, QueueLimit limit) {
         this.name = name;
         this.limit = limit;
     }
 
     /** Adds an entry and returns null, or returns why it is rejected. */
-    @Nullable RejectedExecutionException offer(E entry) {
+    public @Nullable RejectedExecutionException offer(E entry) {
         if (isClosed) {
             return closed();
         }
@@ -43,7 +43,7 @@ final class BoundedQueue<E extends BoundedQueue.Sized> {
         bytes += entry.bytes();
     }
 
-    @Nullable E poll() {
+    public @Nullable E poll() {
         if (entries.isEmpty()) {
             return null;
         }
@@ -54,26 +54,26 @@ final class BoundedQueue<E extends BoundedQueue.Sized> {
         return entry;
     }
 
-    void remove(E entry) {
+    public void remove(E entry) {
         if (entries.remove(entry)) {
             bytes -= entry.bytes();
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return entries.isEmpty();
     }
 
     /** Rejects further entries. Those in the queue stay. */
-    void close() {
+    public void close() {
         isClosed = true;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return isClosed;
     }
 
-    RejectedExecutionException closed() {
+    public RejectedExecutionException closed() {
         return new RejectedExecutionException(name + " is closed");
     }
 }

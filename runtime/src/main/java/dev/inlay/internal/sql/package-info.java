@@ -1,4 +1,8 @@
-/** Creates and migrates tables, through JDBC or R2DBC. It knows no driver. No API. */
+/**
+ * The one way to an SQL database: {@link dev.inlay.internal.sql.Database} for Inlay's own connections, {@link
+ * dev.inlay.internal.sql.Sql} for statements that may also run in a transaction of the application, and the {@link
+ * dev.inlay.internal.sql.Migrator}. It knows no driver. No API.
+ */
 @NullMarked
 package dev.inlay.internal.sql;
 

@@ -171,6 +171,9 @@ public final class ConnectionPool {
                 try {
                     session = acquire(call.setup);
                 } catch (SQLException e) {
+                    if (attempt < MAX_FAILOVER_ATTEMPTS && connector.classify(e) == Fault.READ_ONLY) {
+                        continue;
+                    }
                     isBusy = false;
                     if (!defer(call)) {
                         call.fail(connector.failure(e, true));

@@ -40,7 +40,12 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
 
     /** Runs work without an effect, which is repeated once if its connection breaks. */
     public <T> Mono<T> read(Work<T> work) {
-        return submit(Call.Kind.READ, 0, work);
+        return read(0, work);
+    }
+
+    /** The same for work that holds this much memory while it waits. */
+    public <T> Mono<T> read(long bytes, Work<T> work) {
+        return submit(Call.Kind.READ, bytes, work);
     }
 
     /**

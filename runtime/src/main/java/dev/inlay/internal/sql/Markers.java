@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Markers(String sql, List<Integer> indexes) {
 
-    private static final Pattern NUMBERED = Pattern.compile("\\$(\\d+)");
+    /** An identifier may contain a dollar sign, too. */
+    private static final Pattern NUMBERED = Pattern.compile("(?<!\\w)\\$(\\d+)");
+
+    static Markers inOrder(String sql) {
+        return new Markers(sql, List.of());
+    }
 
     static Markers of(String sql) {
         List<Integer> indexes = NUMBERED.matcher(sql)

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,33 @@ public final class Session implements AutoCloseable {
     private static final int MAX_FETCH_ROWS = 1_000;
     private static final long FETCH_BYTES = 1 << 20;
 
+    /** Statements with a varying text, such as a list of markers, must not fill the memory. */
+    private static final int MAX_CACHED = 256;
+
     private final Connection connection;
+    private final @Nullable Map<String, Prepared> cache;
     private final Map<String, Markers> numbered = new HashMap<>();
     private SessionSetup setup = SessionSetup.NONE;
 
+    private record Prepared(PreparedStatement statement, Markers markers) {}
+
+    /** Executes a statement whose parameters are bound, and closes its result. Returns how many rows it has changed. */
+    private interface Execution {
+        long run(Statement statement) throws SQLException;
+    }
+
     public Session(Connection connection) {
+        this(connection, null);
+    }
+
+    private Session(Connection connection, @Nullable Map<String, Prepared> cache) {
         this.connection = connection;
+        this.cache = cache;
+    }
+
+    /** Prepares each statement once, also one without parameters. For SQLite, whose driver has no statement cache. */
+    public static Session withStatementCache(Connection connection) {
+        return new Session(connection, new HashMap<>());
     }
 
     /** For what only one driver has. */
@@ -46,16 +68,19 @@ public final class Session implements AutoCloseable {
 
     /** Executes statements without parameters, whose results do not matter. */
     public void execute(String sql) throws SQLException {
-        try (Statement statement = plainStatement()) {
-            statement.execute(sql);
-        }
+        update(sql);
     }
 
     /** Executes a statement, and returns how many rows it has changed. Rows that it returns are ignored. */
     public long update(String sql, @Nullable Object... parameters) throws SQLException {
-        try (Statement statement = statement(sql, parameters)) {
-            return execute(statement, sql) ? 0 : statement.getUpdateCount();
-        }
+        return run(sql, parameters, statement -> {
+            if (statement instanceof PreparedStatement prepared ? prepared.execute() : statement.execute(sql)) {
+                // An open result of a cached statement would keep its locks.
+                statement.getResultSet().close();
+                return 0;
+            }
+            return statement.getUpdateCount();
+        });
     }
 
     /** Executes a statement once for each array of parameters, and returns how many rows each execution has changed. */
@@ -72,17 +97,34 @@ public final class Session implements AutoCloseable {
 
     /** All rows of a statement. */
     public <T> List<T> query(String sql, Function<Row, T> read, @Nullable Object... parameters) throws SQLException {
-        try (Statement statement = statement(sql, parameters);
-                ResultSet result = executeQuery(statement, sql)) {
-            List<T> rows = new ArrayList<>();
-            Row row = new JdbcRow(result);
-            while (result.next()) {
-                rows.add(read.apply(row));
+        List<T> rows = new ArrayList<>();
+        queryWhile(sql, row -> rows.add(read.apply(row)), parameters);
+        return rows;
+    }
+
+    /** The first row of a statement; null if there is none. */
+    public <T> @Nullable T queryFirst(String sql, Function<Row, T> read, @Nullable Object... parameters)
+            throws SQLException {
+        List<T> rows = query(sql, read, parameters);
+        return rows.isEmpty() ? null : rows.get(0);
+    }
+
+    /** Passes the rows of a statement to a reader until that returns false. */
+    public void queryWhile(String sql, Predicate<Row> read, @Nullable Object... parameters) throws SQLException {
+        run(sql, parameters, statement -> {
+            try (ResultSet result = statement instanceof PreparedStatement prepared
+                    ? prepared.executeQuery()
+                    : statement.executeQuery(sql)) {
+                Row row = new JdbcRow(result);
+                boolean wantsMore = true;
+                while (wantsMore && result.next()) {
+                    wantsMore = read.test(row);
+                }
+                return 0;
+            } catch (JdbcRow.ReadFailure e) {
+                throw e.failure;
             }
-            return rows;
-        } catch (JdbcRow.ReadFailure e) {
-            throw e.failure;
-        }
+        });
     }
 
     /**
@@ -131,37 +173,53 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    private Statement plainStatement() throws SQLException {
-        Statement statement = connection.createStatement();
-        statement.setEscapeProcessing(false);
-        return statement;
-    }
-
-    private Statement statement(String sql, @Nullable Object[] parameters) throws SQLException {
+    private long run(String sql, @Nullable Object[] parameters, Execution execution) throws SQLException {
+        if (cache != null && (cache.size() < MAX_CACHED || cache.containsKey(sql))) {
+            return runCached(cache, sql, parameters, execution);
+        }
         if (parameters.length == 0) {
-            return plainStatement();
+            try (Statement statement = connection.createStatement()) {
+                statement.setEscapeProcessing(false);
+                return execution.run(statement);
+            }
         }
         Markers markers = markers(sql);
-        PreparedStatement statement = connection.prepareStatement(markers.sql());
-        try {
+        try (PreparedStatement statement = connection.prepareStatement(markers.sql())) {
             markers.bind(statement, parameters);
-            return statement;
-        } catch (SQLException | RuntimeException e) {
-            statement.close();
+            return execution.run(statement);
+        }
+    }
+
+    /** A statement is prepared again after a failure, because the driver may have closed it or left it locked. */
+    private long runCached(Map<String, Prepared> cache, String sql, @Nullable Object[] parameters, Execution execution)
+            throws SQLException {
+        Prepared prepared = cache.get(sql);
+        if (prepared == null) {
+            Markers markers = parameters.length == 0 ? Markers.inOrder(sql) : markers(sql);
+            prepared = new Prepared(connection.prepareStatement(markers.sql()), markers);
+            cache.put(sql, prepared);
+        }
+        try {
+            prepared.markers().bind(prepared.statement(), parameters);
+            long result = execution.run(prepared.statement());
+            // The statement would keep large values in memory.
+            prepared.statement().clearParameters();
+            return result;
+        } catch (SQLException | RuntimeException | Error e) {
+            cache.remove(sql);
+            closeQuietly(prepared.statement());
             throw e;
         }
     }
 
     private Markers markers(String sql) {
-        return sql.contains("$1") ? numbered.computeIfAbsent(sql, Markers::of) : new Markers(sql, List.of());
-    }
-
-    private static boolean execute(Statement statement, String sql) throws SQLException {
-        return statement instanceof PreparedStatement prepared ? prepared.execute() : statement.execute(sql);
-    }
-
-    private static ResultSet executeQuery(Statement statement, String sql) throws SQLException {
-        return statement instanceof PreparedStatement prepared ? prepared.executeQuery() : statement.executeQuery(sql);
+        if (!sql.contains("$1")) {
+            return Markers.inOrder(sql);
+        }
+        if (numbered.size() >= MAX_CACHED) {
+            numbered.clear();
+        }
+        return numbered.computeIfAbsent(sql, Markers::of);
     }
 
     boolean isOpen() {
@@ -192,9 +250,13 @@ public final class Session implements AutoCloseable {
 
     @Override
     public void close() {
+        closeQuietly(connection);
+    }
+
+    private static void closeQuietly(AutoCloseable resource) {
         try {
-            connection.close();
-        } catch (SQLException ignored) {
+            resource.close();
+        } catch (Exception ignored) {
             // It is broken already.
         }
     }

@@ -26,7 +26,7 @@ public interface Connector {
     Fault classify(SQLException error);
 
     /**
-     * The exception that a caller gets. A timeout is a {@link java.sql.SQLTimeoutException} with the SQLSTATE 08006.
+     * The exception that a caller gets, with the error as its cause. A timeout is a {@link java.sql.SQLTimeoutException} with the SQLSTATE 08006.
      *
      * @param isBeforeWork whether no statement of the work has been sent
      */

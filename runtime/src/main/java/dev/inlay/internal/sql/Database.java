@@ -2,6 +2,8 @@ package dev.inlay.internal.sql;
 
 import dev.inlay.time.internal.DetachedScheduler;
 import dev.inlay.time.internal.Handoff;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -74,6 +76,16 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
                         timeout,
                         Mono.error(() -> pool.connector().failure(ConnectionPool.timedOut(timeout), false)),
                         pool.time().scheduler());
+    }
+
+    /** What the failure of a call means. A timeout is {@code DISCONNECTED}; what is no failure of the driver is {@code OTHER}. */
+    public Connector.Fault faultOf(Throwable failure) {
+        if (failure.getCause() instanceof SQLTimeoutException) {
+            return Connector.Fault.DISCONNECTED;
+        }
+        return failure.getCause() instanceof SQLException cause
+                ? pool.connector().classify(cause)
+                : Connector.Fault.OTHER;
     }
 
     private <T> Mono<T> submit(Call.Kind kind, long bytes, Work<T> work) {

@@ -1,10 +1,29 @@
 package dev.inlay.controlplane.scheduler.store;
 
+import dev.inlay.internal.sql.Database;
+import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import java.util.Properties;
+import reactor.core.publisher.Mono;
 
-/** Jobs in PostgreSQL, or in a SQLite file, with three connections. */
-public final class JdbcJobStore extends SqlJobStore {
+/**
+ * Jobs in PostgreSQL, or in a SQLite file. Writes, the data of triggers and other reads have a connection each, and with PostgreSQL the
+ * renewals have a fourth one.
+ */
+public final class JdbcJobStore extends SqlJobStore implements AutoCloseable {
+
+    private static final int POOL_SIZE = 3;
+
+    private final Pools pools;
+
+    private record Pools(JobScope scope, Database database, Database renewals) {
+
+        static Pools of(SchedulerConnector connector) {
+            JobScope scope = connector.scope();
+            Database database = connector.pool("scheduler-sql", POOL_SIZE);
+            return new Pools(scope, database, scope.isPostgres() ? connector.pool("scheduler-renewal", 1) : database);
+        }
+    }
 
     /**
      * Creates the store without connecting it.
@@ -14,16 +33,19 @@ public final class JdbcJobStore extends SqlJobStore {
      * @throws IllegalArgumentException if the database is not supported
      */
     public JdbcJobStore(String url, Properties credentials) {
-        super(
-                Dialect.of(url) == Dialect.POSTGRESQL,
-                session(url, credentials),
-                session(url, credentials),
-                session(url, credentials));
+        this(Pools.of(new SchedulerConnector(url, credentials)));
     }
 
-    private static DatabaseConnection session(String url, Properties credentials) {
-        Properties properties = Dialect.of(url).defaults();
-        properties.putAll(credentials);
-        return new DatabaseConnection(url, properties);
+    private JdbcJobStore(Pools pools) {
+        super(pools.scope(), pools.database(), pools.renewals(), true);
+        this.pools = pools;
+    }
+
+    /** Closes the connections after the operations in progress, without waiting for that. */
+    @Override
+    public void close() {
+        drain().then(Mono.when(
+                        pools.database().pool().close(), pools.renewals().pool().close()))
+                .subscribe();
     }
 }

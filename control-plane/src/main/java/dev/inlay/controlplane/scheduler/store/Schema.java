@@ -5,6 +5,7 @@ import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
+import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,19 +14,24 @@ import java.util.List;
 /** The tables of the scheduler, with their version. */
 final class Schema {
 
+    private static final String JOBS = "inlay_jobs";
+    private static final String REPLICAS = "inlay_scheduler_replicas";
     private static final SqlDialect POSTGRESQL = SqlDialect.postgresql(5317500600001L);
 
     private Schema() {}
+
+    static JobScope scope(Dialect dialect) {
+        return new JobScope(dialect == Dialect.POSTGRESQL, JOBS, REPLICAS, "");
+    }
 
     /** Creates or migrates the tables. Fails if they are newer. */
     static void migrate(Connection connection, Dialect dialect, String url) throws SQLException {
         boolean isFile = dialect == Dialect.SQLITE;
         // The URL of a server may contain a password.
         SqlFormat format = new SqlFormat(
-                "the table inlay_jobs" + (isFile ? " in " + url : ""),
+                "the table " + JOBS + (isFile ? " in " + url : ""),
                 VersionMark.rows("inlay_scheduler_version", "version"),
-                List.of((isFile ? JobTables.SQLITE : JobTables.POSTGRESQL)
-                        .create("inlay_jobs", "inlay_scheduler_replicas")));
+                List.of((isFile ? JobTables.SQLITE : JobTables.POSTGRESQL).create(JOBS, REPLICAS)));
         try {
             new BlockingMigrator(connection, isFile ? SqlDialect.SQLITE : POSTGRESQL, format).migrate();
         } catch (NewerFormatException e) {

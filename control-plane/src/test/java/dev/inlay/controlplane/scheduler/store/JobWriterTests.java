@@ -2,7 +2,9 @@ package dev.inlay.controlplane.scheduler.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.sql.Database;
 import dev.inlay.job.internal.sql.JobWriter;
+import dev.inlay.job.internal.sql.Update;
 import dev.inlay.job.internal.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 @SuppressWarnings("NullAway.Init")
 class JobWriterTests {
@@ -26,33 +26,27 @@ class JobWriterTests {
     @TempDir
     Path folder;
 
-    private final Scheduler writer = Schedulers.newBoundedElastic(1, Integer.MAX_VALUE, "test-write");
-    private DatabaseConnection connection;
+    private Database database;
     private JobWriter queue;
 
     @BeforeEach
     void open() {
-        connection = new DatabaseConnection("jdbc:sqlite:" + folder.resolve("test.db"), new Properties());
-        queue = new JobWriter(connection, writer);
-        queue.update("create table numbers (number int primary key)", none -> {})
-                .block(LIMIT);
+        database = new SchedulerConnector("jdbc:sqlite:" + folder.resolve("test.db"), new Properties()).pool("test", 2);
+        queue = new JobWriter(database);
+        database.update("create table numbers (number int primary key)").block(LIMIT);
     }
 
     @AfterEach
     void close() {
-        if (!writer.isDisposed()) {
-            writer.schedule(connection::close);
-            writer.disposeGracefully().block(LIMIT);
-        }
+        database.pool().close().block(LIMIT);
     }
 
-    private Mono<Integer> insert(int number) {
-        return queue.update(INSERT, statement -> statement.setInt(1, number));
+    private Mono<Long> insert(int number) {
+        return queue.update(new Update(INSERT, () -> new Object[] {number}));
     }
 
     private List<Integer> count() {
-        return queue.transaction(database ->
-                        database.query("select count(*) as total from numbers", none -> {}, row -> row.getInt("total")))
+        return database.query("select count(*) from numbers", row -> row.require(0, Integer.class))
                 .blockOptional(LIMIT)
                 .orElseThrow();
     }
@@ -71,12 +65,9 @@ class JobWriterTests {
 
     @Test
     void anOperationOfSeveralStatementsChangesAllOrNothing() {
-        Mono<Integer> both = queue.transaction(database -> {
-            int first = database.update(INSERT, statement -> statement.setInt(1, 1));
-            return first + database.update(INSERT, statement -> statement.setInt(1, 1));
-        });
+        Mono<Long> both = queue.transaction(session -> session.update(INSERT, 1) + session.update(INSERT, 1));
 
-        assertThat(both.onErrorReturn(StoreException.class, -1).block(LIMIT)).isEqualTo(-1);
+        assertThat(both.onErrorReturn(StoreException.class, -1L).block(LIMIT)).isEqualTo(-1);
         assertThat(count()).containsExactly(0);
     }
 
@@ -84,7 +75,7 @@ class JobWriterTests {
     void aClosedDatabaseRejectsOperations() {
         close();
 
-        assertThat(insert(1).onErrorReturn(StoreException.class, -1).block(LIMIT))
+        assertThat(insert(1).onErrorReturn(StoreException.class, -1L).block(LIMIT))
                 .isEqualTo(-1);
     }
 }

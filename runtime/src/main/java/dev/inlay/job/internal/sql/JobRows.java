@@ -5,140 +5,120 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.internal.sql.Row;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.io.IOException;
-import java.sql.SQLDataException;
-import java.sql.SQLException;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Converts jobs to rows of the table and back. */
-public final class JobRows {
+/** Converts jobs to rows of the table and back. Reading a damaged row throws {@link UncheckedIOException}. */
+record JobRows(JobScope scope) {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+    /** The queue of the jobs that any replica may claim when they are due. */
+    static final String SCHEDULED = "scheduled";
 
-    public static final String TRIGGER = "job_key, generation, created_at, tick_at, triggered, failures, definition,"
+    static final String ALL =
+            "job_key, generation, triggered, failures, queue, due_at, tick_at, created_at, definition, data";
+    static final String TRIGGER = "job_key, generation, created_at, tick_at, triggered, failures, definition,"
             + " coalesce(length(data), 0) as data_bytes";
     static final String JOB = "definition, data";
-    static final String CLAIMED = "job_key, generation, triggered, failures, data";
 
-    private JobRows() {}
+    /** With what each job needs apart from its content. */
+    static final String BYTES = "200 + length(definition) + coalesce(length(data), 0)";
+
+    static final String OR_REPLACE =
+            " on conflict (job_key) do update set generation = excluded.generation, triggered ="
+                    + " excluded.triggered, failures = excluded.failures, queue = excluded.queue, due_at = excluded.due_at, tick_at ="
+                    + " excluded.tick_at, created_at = excluded.created_at, definition = excluded.definition, data = excluded.data";
+    static final String IN_RANGE = " where job_key >= ? and job_key < ?";
+
+    /** Ends a statement whose parameters are made by {@link #inQueue}. */
+    static final String IN_QUEUE =
+            " where job_key = ? and generation = ? and triggered = ? and failures = ? and queue = ?";
 
     /** Reads the columns of {@link #TRIGGER}. */
-    public static Trigger trigger(Statements.Row row) throws SQLException {
-        NamedJob job = parse(row.getBytes("definition"));
+    Trigger trigger(Row row) {
+        NamedJob job = definition(row);
         return new Trigger(
-                row.getKey("job_key"),
-                row.getLong("generation"),
+                scope.key(row, "job_key"),
+                row.require("generation", Long.class),
                 JobKeys.target(job.getMetadata()),
                 new Progress(
-                        Micros.toInstant(row.getLong("created_at")),
-                        Micros.toInstant(row.getLong("tick_at")),
-                        row.getInt("triggered"),
-                        row.getInt("failures")),
+                        Micros.toInstant(row.require("created_at", Long.class)),
+                        Micros.toInstant(row.require("tick_at", Long.class)),
+                        row.require("triggered", Integer.class),
+                        row.require("failures", Integer.class)),
                 job,
-                row.getInt("data_bytes"));
-    }
-
-    /**
-     * Leaves out a row that cannot be read, so that it does not stop the other jobs. It stays claimed until this replica ends.
-     *
-     * @param reader reads the column {@code job_key}, among others
-     */
-    static <T> Statements.RowReader<Stream<T>> ifReadable(Statements.RowReader<T> reader) {
-        return row -> {
-            try {
-                return Stream.of(reader.read(row));
-            } catch (SQLDataException | IllegalArgumentException e) {
-                LOG.error(
-                        "Job {} is not triggered: {} (cure: replace or delete it)",
-                        row.getKey("job_key"),
-                        e.getMessage());
-                return Stream.empty();
-            }
-        };
+                row.require("data_bytes", Integer.class));
     }
 
     /** Reads the columns of {@link #JOB}. */
-    static NamedJob job(Statements.Row row) throws SQLException {
-        NamedJob job = parse(row.getBytes("definition"));
-        byte[] data = row.getBytes("data");
+    static NamedJob job(Row row) {
+        NamedJob job = definition(row);
+        Any data = data(row);
         if (data == null) {
             return job;
         }
         NamedJob.Builder complete = job.toBuilder();
-        complete.getJobBuilder().setData(data(data));
+        complete.getJobBuilder().setData(data);
         return complete.build();
     }
 
-    /** @param data null for the default instance */
-    public static Any data(byte @Nullable [] data) throws SQLException {
+    /** Null for a job without data. */
+    static @Nullable Any data(Row row) {
+        byte[] data = row.get("data", byte[].class);
+        if (data == null) {
+            return null;
+        }
+        // Without a copy of the bytes, which can be many.
+        CodedInputStream in = UnsafeByteOperations.unsafeWrap(data).newCodedInput();
+        in.enableAliasing(true);
         try {
-            if (data == null) {
-                return Any.getDefaultInstance();
-            }
-            // Without a copy of the bytes, which can be many.
-            CodedInputStream in = UnsafeByteOperations.unsafeWrap(data).newCodedInput();
-            in.enableAliasing(true);
             return Any.parseFrom(in);
         } catch (IOException e) {
-            throw new SQLDataException("the data of a job cannot be read", e);
+            throw new UncheckedIOException("the data of a job cannot be read", e);
         }
     }
 
-    static NamedJob parse(byte @Nullable [] definition) throws SQLException {
+    private static NamedJob definition(Row row) {
         try {
-            return NamedJob.parseFrom(Objects.requireNonNull(definition));
+            return NamedJob.parseFrom(row.require("definition", byte[].class));
         } catch (InvalidProtocolBufferException e) {
-            throw new SQLDataException("the definition of a job cannot be read", e);
+            throw new UncheckedIOException("the definition of a job cannot be read", e);
         }
     }
 
-    /** A claimed job and its data. */
-    record Claimed(String key, long generation, int triggered, int failures, Any data) {
-
-        boolean isFor(Trigger trigger) {
-            return key.equals(trigger.key())
-                    && generation == trigger.generation()
-                    && triggered == trigger.progress().triggered()
-                    && failures == trigger.progress().failures();
-        }
+    /** The values of the columns of {@link #ALL}. */
+    @Nullable Object[] values(Trigger trigger, String queue, @Nullable Any data) {
+        Progress progress = trigger.progress();
+        long due = Micros.of(progress.due());
+        return new @Nullable Object[] {
+            scope.stored(trigger.key()),
+            trigger.generation(),
+            progress.triggered(),
+            progress.failures(),
+            scope.stored(queue),
+            due,
+            due,
+            Micros.of(progress.created()),
+            trigger.job().toByteArray(),
+            data == null ? null : data.toByteArray()
+        };
     }
 
-    /** Reads the columns of {@link #CLAIMED}. */
-    static Claimed claimed(Statements.Row row) throws SQLException {
-        return new Claimed(
-                row.getKey("job_key"),
-                row.getLong("generation"),
-                row.getInt("triggered"),
-                row.getInt("failures"),
-                data(row.getBytes("data")));
-    }
-
-    /** Sets the parameters of a statement that inserts a job. */
-    public static void setRow(Statements.Binder statement, Trigger trigger, String queue, @Nullable Any data)
-            throws SQLException {
-        setTrigger(statement, 1, trigger);
-        long due = Micros.of(trigger.progress().due());
-        statement.setKey(5, queue);
-        statement.setLong(6, due);
-        statement.setLong(7, due);
-        statement.setLong(8, Micros.of(trigger.progress().created()));
-        statement.setBytes(9, trigger.job().toByteArray());
-        statement.setBytes(10, data == null ? null : data.toByteArray());
-    }
-
-    /** Sets the parameters that identify a trigger, from the given index on: key, generation, triggered, failures. */
-    static void setTrigger(Statements.Binder statement, int index, Trigger trigger) throws SQLException {
-        statement.setKey(index, trigger.key());
-        statement.setLong(index + 1, trigger.generation());
-        statement.setInt(index + 2, trigger.progress().triggered());
-        statement.setInt(index + 3, trigger.progress().failures());
+    /** The leading parameters of a statement, and then those of {@link #IN_QUEUE}. */
+    Object[] inQueue(Trigger trigger, String queue, Object... leading) {
+        int index = leading.length;
+        Object[] all = Arrays.copyOf(leading, index + 5);
+        all[index] = scope.stored(trigger.key());
+        all[index + 1] = trigger.generation();
+        all[index + 2] = trigger.progress().triggered();
+        all[index + 3] = trigger.progress().failures();
+        all[index + 4] = scope.stored(queue);
+        return all;
     }
 }

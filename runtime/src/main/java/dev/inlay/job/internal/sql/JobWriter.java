@@ -2,27 +2,34 @@ package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.concurrent.RolledBackException;
+import dev.inlay.internal.sql.Connector.Fault;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
+import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.time.internal.DetachedScheduler;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Writes to the database on one thread. All waiting operations share one transaction, because a durable commit is expensive:
- * the more of them arrive, the larger the transactions.
+ * Writes to the database with one connection at a time. All waiting operations share one transaction, because a durable commit is
+ * expensive: the more of them arrive, the larger the transactions. Thread-safe and non-blocking.
  *
  * <p>Invariants:
  *
  * <ul>
- *   <li>A caller gets the result after the commit.
+ *   <li>A caller gets the result after the commit, and results arrive in the order of the commits.
  *   <li>The operations of a transaction are independent of each other. If it fails, each is repeated alone, so that only the
- *       faulty one fails.
+ *       faulty one fails, with {@link StoreException}.
  *   <li>Equal statements are sent together. Other operations run after them, so operations that wait at the same time have no
  *       order.
  * </ul>
@@ -37,8 +44,11 @@ public final class JobWriter {
     /** What is assumed for the parameters of a statement, apart from the data of a job. */
     private static final int OPERATION_BYTES = 512;
 
-    private final SqlSession database;
+    private final Database database;
     private final Batcher<Operation<?>> batcher;
+
+    /** One thread, so that the results of a commit cannot overtake those of the one before. */
+    private final Scheduler results = Schedulers.single(DetachedScheduler.INSTANCE);
 
     private abstract static class Operation<T> {
         private final long bytes;
@@ -49,57 +59,49 @@ public final class JobWriter {
         }
     }
 
-    private static final class Update extends Operation<Integer> {
-        private final String sql;
-        private final Statements.Parameters parameters;
+    private static final class Single extends Operation<Long> {
+        private final Update update;
 
-        Update(String sql, long dataBytes, Statements.Parameters parameters) {
+        Single(Update update, long dataBytes) {
             super(dataBytes);
-            this.sql = sql;
-            this.parameters = parameters;
+            this.update = update;
         }
     }
 
     private static final class Several<T> extends Operation<T> {
-        private final SqlSession.Work<T> work;
+        private final Work<T> work;
 
-        Several(SqlSession.Work<T> work) {
+        Several(Work<T> work) {
             super(0);
             this.work = work;
         }
 
-        void run(Statements statements) throws SQLException {
-            super.result = work.run(statements);
+        void run(Session session) throws SQLException {
+            super.result = work.run(session);
         }
     }
 
-    /**
-     * @param database used by the writer only
-     * @param writer a scheduler with one thread that may block
-     */
-    public JobWriter(SqlSession database, Scheduler writer) {
+    public JobWriter(Database database) {
         this.database = database;
         this.batcher = Batcher.<Operation<?>>builder("the connection", operation -> operation.bytes, this::write)
                 .batchCount(MAX_BATCH)
                 .batchBytes(MAX_BATCH_BYTES)
-                .writeOn(writer::schedule)
-                // Results stay on the writer's thread, and so in the order of the commits.
                 .resultsOn(Schedulers.immediate())
                 .build();
     }
 
     /** Executes a statement, and returns the number of changed rows. */
-    public Mono<Integer> update(String sql, Statements.Parameters parameters) {
-        return update(sql, 0, parameters);
+    public Mono<Long> update(Update update) {
+        return update(update, 0);
     }
 
     /** The same for a statement whose parameters hold data of this size. */
-    public Mono<Integer> update(String sql, long dataBytes, Statements.Parameters parameters) {
-        return Mono.defer(() -> add(new Update(sql, dataBytes, parameters)));
+    Mono<Long> update(Update update, long dataBytes) {
+        return Mono.defer(() -> add(new Single(update, dataBytes)));
     }
 
     /** Executes several statements. */
-    public <T> Mono<T> transaction(SqlSession.Work<T> work) {
+    public <T> Mono<T> transaction(Work<T> work) {
         return Mono.defer(() -> add(new Several<>(work)));
     }
 
@@ -110,48 +112,58 @@ public final class JobWriter {
 
     private <T> Mono<T> add(Operation<T> operation) {
         return batcher.add(operation)
-                .onErrorMap(LostCommitException::failure)
+                .onErrorMap(error -> error instanceof StoreException ? error : new StoreException(error, false))
                 .then(Mono.defer(() -> Mono.justOrEmpty(operation.result)));
     }
 
-    private Mono<Void> write(List<Operation<?>> batch) throws Exception {
-        try {
-            SqlSession.Work<Boolean> work = statements -> {
-                execute(statements, batch);
-                return true;
-            };
-            boolean isOneStatement = batch.size() == 1 && batch.get(0) instanceof Update;
-            var unused = isOneStatement ? database.autoCommit(work) : database.transaction(work);
-            return Mono.empty();
-        } catch (SQLException | RuntimeException | Error e) {
-            Exception failure = e instanceof Exception exception ? exception : new ExecutionException(e);
-            throw database.isBroken() ? failure : new RolledBackException(failure);
-        }
+    private Mono<Void> write(List<Operation<?>> batch) {
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        Work<Void> work = session -> {
+            hasBegun.set(true);
+            execute(session, batch);
+            return null;
+        };
+        long bytes = batch.stream().mapToLong(operation -> operation.bytes).sum();
+        boolean isOneStatement = batch.size() == 1 && batch.get(0) instanceof Single;
+        return (isOneStatement ? database.run(bytes, work) : database.transaction(bytes, work))
+                .onErrorMap(error -> failure(error, hasBegun.get()))
+                .publishOn(results);
     }
 
-    private static void execute(Statements statements, List<Operation<?>> batch) throws SQLException {
-        Map<String, List<Update>> updates = new LinkedHashMap<>();
+    private Exception failure(Throwable error, boolean hasBegun) {
+        Fault fault = database.faultOf(error);
+        if (hasBegun && (fault == Fault.OTHER || fault == Fault.DEADLOCK)) {
+            return new RolledBackException(new StoreException(error, false));
+        }
+        // The timeout can strike just as the work begins.
+        boolean mayHaveBegun = hasBegun || error.getCause() instanceof SQLTimeoutException;
+        return new StoreException(error, mayHaveBegun && fault == Fault.DISCONNECTED);
+    }
+
+    private static void execute(Session session, List<Operation<?>> batch) throws SQLException {
+        Map<String, List<Single>> updates = new LinkedHashMap<>();
         for (Operation<?> operation : batch) {
-            if (operation instanceof Update update) {
-                updates.computeIfAbsent(update.sql, sql -> new ArrayList<>()).add(update);
+            if (operation instanceof Single single) {
+                updates.computeIfAbsent(single.update.sql(), sql -> new ArrayList<>())
+                        .add(single);
             }
         }
-        for (Map.Entry<String, List<Update>> equal : updates.entrySet()) {
-            execute(statements, equal.getKey(), equal.getValue());
+        for (Map.Entry<String, List<Single>> equal : updates.entrySet()) {
+            execute(session, equal.getKey(), equal.getValue());
         }
         for (Operation<?> operation : batch) {
             if (operation instanceof Several<?> several) {
-                several.run(statements);
+                several.run(session);
             }
         }
     }
 
-    private static void execute(Statements statements, String sql, List<Update> updates) throws SQLException {
-        List<Statements.Parameters> parameters = new ArrayList<>(updates.size());
-        updates.forEach(update -> parameters.add(update.parameters));
-        int[] changed = statements.updateAll(sql, parameters);
+    private static void execute(Session session, String sql, List<Single> updates) throws SQLException {
+        List<@Nullable Object[]> parameters = new ArrayList<>(updates.size());
+        updates.forEach(single -> parameters.add(single.update.parameters().get()));
+        long[] changed = session.batch(sql, parameters);
         for (int i = 0; i < changed.length; i++) {
-            ((Operation<Integer>) updates.get(i)).result = changed[i];
+            ((Operation<Long>) updates.get(i)).result = changed[i];
         }
     }
 }

@@ -1,129 +1,158 @@
 package dev.inlay.job.internal.sql;
 
+import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.Replica;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The replicas that share the work, and the queues of the jobs that they have claimed. Claimed jobs of a run that is not
- * registered return to the queue of scheduled jobs at the next renewal of any replica.
+ * The replicas that share the work, and the queues of the jobs that they have claimed. The queue of a run that is not registered is
+ * <em>abandoned</em>: any replica may return its jobs to the scheduled ones, at any later time, because no run registers twice.
  */
 final class ReplicaTable {
 
     private static final String CLAIMED_BY = "replica:";
-    private static final String REPLICA = "id, run, address, renewals";
+    private static final String WRITABLE_SERVER =
+            PostgresProbes.SERVER_RUN + " where (" + PostgresProbes.IS_WRITABLE + ")";
 
-    /**
-     * A condition for {@link #setSelf}. A replica learns only at its next renewal that it has been expelled. What it delivered until then
-     * would be returned by the others, and delivered again.
-     */
-    static final String IS_REGISTERED = "exists (select 1 from inlay_scheduler_replicas where id = ? and run = ?)";
+    private final JobScope scope;
+    private final String join;
+    private final String renew;
+    private final String all;
+    private final String evict;
+    private final String leave;
+    private final String returnJobs;
+    private final String queues;
 
     private volatile Replica self = new Replica("", 0, "", 0);
 
-    /** The queue of the jobs that this replica has claimed. */
+    /**
+     * What one server has said.
+     *
+     * @param server its {@linkplain PostgresProbes#SERVER_RUN run}; empty for SQLite
+     */
+    record Snapshot(String server, List<Replica> registered, List<String> abandoned) {}
+
+    ReplicaTable(JobScope scope) {
+        this.scope = scope;
+        String table = scope.replicas();
+        String next = "select min(queue) from " + scope.jobs() + " where queue > ";
+        this.join = "insert into " + table + " (id, run, address, renewals) values (?, ?, ?, 0) on conflict (id)"
+                + " do update set run = excluded.run, address = excluded.address, renewals = 0";
+        this.renew = "update " + table + " set renewals = renewals + 1 where id = ? and run = ?";
+        this.all = "select id, run, address, renewals from " + table + " where id >= ? and id < ? order by id";
+        // A replica that is suspended in a transaction may hold its row, and must not hold up the renewals of this one.
+        this.evict = "delete from " + table + " where id in (select id from " + table
+                + " where id = ? and run = ? and renewals = ?" + scope.skipLocked() + ")";
+        this.leave = "delete from " + table + " where id = ? and run = ?";
+        this.returnJobs = "update " + scope.jobs() + " set queue = ? where queue = ?";
+        this.queues = "with recursive queues(queue) as (" + next + "? and queue < ? union all select (" + next
+                + "queues.queue and queue < ?) from queues where queues.queue is not null)"
+                + " select queue from queues where queue is not null";
+    }
+
+    Replica self() {
+        return self;
+    }
+
+    /** The queue of the jobs that a replica has claimed. */
+    static String queueOf(Replica replica) {
+        return CLAIMED_BY + replica.run();
+    }
+
     String ownQueue() {
-        return CLAIMED_BY + self.run();
+        return queueOf(self);
     }
 
-    Replica join(Statements database, String id, String address) throws SQLException {
+    /** Registers a new run as {@link #self}, and returns the jobs of abandoned queues. */
+    Snapshot join(Session session, String id, String address) throws SQLException {
         Replica next = new Replica(id, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), address, 0);
-        database.update(
-                "insert into inlay_scheduler_replicas (" + REPLICA
-                        + ") values (?, ?, ?, 0) on conflict (id) do update set run"
-                        + " = excluded.run, address = excluded.address, renewals = 0",
-                statement -> {
-                    statement.setKey(1, next.id());
-                    statement.setLong(2, next.run());
-                    statement.setString(3, next.address());
-                });
-        returnAbandoned(database);
+        session.update(join, scope.stored(id), next.run(), address);
+        Snapshot found = returnAbandoned(session);
         self = next;
-        return next;
+        return found;
     }
 
-    List<Replica> renew(Statements database) throws SQLException {
-        List<Replica> all = returnAbandoned(database);
-        if (all.size() > 1) {
+    /** Locks no job, and holds no lock between its statements. */
+    Snapshot renew(Session session) throws SQLException {
+        // Behind a pooler, only a transaction keeps the queries on one server.
+        Snapshot found = Objects.requireNonNull(session.transaction(this::snapshot));
+        if (found.registered().size() > 1) {
             // A single replica does not write every second, which would keep disks awake.
-            database.update(
-                    "update inlay_scheduler_replicas set renewals = renewals + 1 where id = ? and run = ?",
-                    this::setSelf);
+            updateSelf(session, renew);
         }
-        return all;
+        return found;
     }
 
-    private static List<Replica> all(Statements database) throws SQLException {
-        return database.query(
-                "select " + REPLICA + " from inlay_scheduler_replicas where id >= ? and id < ? order by id",
-                statement -> {
-                    statement.setKey(1, "");
-                    statement.setKey(2, SqlJobStore.AFTER_ALL_KEYS);
-                },
-                row -> new Replica(
-                        row.getKey("id"), row.getLong("run"), row.getString("address"), row.getLong("renewals")));
+    /** Locks no job, and waits for no lock. */
+    Snapshot evict(Session session, Replica replica) throws SQLException {
+        session.update(evict, scope.stored(replica.id()), replica.run(), replica.renewals());
+        return snapshot(session);
     }
 
-    boolean expel(Statements database, Replica replica) throws SQLException {
-        int removed = database.update(
-                "delete from inlay_scheduler_replicas where id = ? and run = ? and renewals = ?", statement -> {
-                    statement.setKey(1, replica.id());
-                    statement.setLong(2, replica.run());
-                    statement.setLong(3, replica.renewals());
-                });
-        returnAbandoned(database);
-        return removed > 0;
+    /** Removes this run, and returns the jobs of abandoned queues. */
+    Snapshot leave(Session session) throws SQLException {
+        updateSelf(session, leave);
+        return returnAbandoned(session);
     }
 
-    boolean leave(Statements database) throws SQLException {
-        database.update("delete from inlay_scheduler_replicas where id = ? and run = ?", this::setSelf);
-        returnAbandoned(database);
-        return true;
-    }
-
-    /** Sets the first two parameters. */
-    void setSelf(Statements.Binder statement) throws SQLException {
+    private void updateSelf(Session session, String sql) throws SQLException {
         Replica current = self;
-        statement.setKey(1, current.id());
-        statement.setLong(2, current.run());
+        session.update(sql, scope.stored(current.id()), current.run());
     }
 
-    /** @return the registered replicas */
-    private static List<Replica> returnAbandoned(Statements database) throws SQLException {
-        // In this order: a replica that registers and claims jobs between the two statements keeps them.
-        List<String> claimed = queues(database, CLAIMED_BY);
-        List<Replica> registered = all(database);
-        Set<String> owned = new HashSet<>();
-        registered.forEach(replica -> owned.add(CLAIMED_BY + replica.run()));
-        for (String queue : claimed) {
-            if (!owned.contains(queue)) {
-                database.update("update inlay_jobs set queue = ? where queue = ?", statement -> {
-                    statement.setKey(1, SqlJobStore.SCHEDULED);
-                    statement.setKey(2, queue);
-                });
-            }
+    private Snapshot returnAbandoned(Session session) throws SQLException {
+        Snapshot found = snapshot(session);
+        for (String queue : found.abandoned()) {
+            returnJobs(queue).execute(session);
         }
-        return registered;
+        return found;
+    }
+
+    Update returnJobs(String abandoned) {
+        return new Update(returnJobs, () -> new Object[] {scope.stored(JobRows.SCHEDULED), scope.stored(abandoned)});
+    }
+
+    private Snapshot snapshot(Session session) throws SQLException {
+        String server = writableServer(session);
+        // In this order: a replica that registers and claims jobs between the two statements keeps them.
+        List<String> abandoned = new ArrayList<>(queues(session, CLAIMED_BY));
+        List<Replica> registered =
+                session.query(all, this::replica, scope.stored(""), scope.stored(JobScope.AFTER_ALL_KEYS));
+        registered.forEach(replica -> abandoned.remove(queueOf(replica)));
+        return new Snapshot(server, registered, abandoned);
+    }
+
+    /** Fails on a read-only server, which a single replica without due jobs would not notice: it writes nothing. */
+    private String writableServer(Session session) throws SQLException {
+        if (!scope.isPostgres()) {
+            return "";
+        }
+        List<String> run = session.query(WRITABLE_SERVER, row -> row.require(0, String.class));
+        if (run.isEmpty()) {
+            throw new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
+        }
+        return run.get(0);
+    }
+
+    private Replica replica(Row row) {
+        return new Replica(
+                scope.key(row, "id"),
+                row.require("run", Long.class),
+                row.require("address", String.class),
+                row.require("renewals", Long.class));
     }
 
     /** The queues that contain jobs and start with a prefix. Reads one row of the index for each. */
-    static List<String> queues(Statements database, String prefix) throws SQLException {
-        String next = "select min(queue) from inlay_jobs where queue > ";
-        String sql = "with recursive queues(queue) as (" + next + "? and queue < ? union all select (" + next
-                + "queues.queue and queue < ?) from queues where queues.queue is not null)"
-                + " select queue from queues where queue is not null";
+    List<String> queues(Session session, String prefix) throws SQLException {
         KeyRange range = KeyRange.of(prefix);
-        return database.query(
-                sql,
-                statement -> {
-                    statement.setKey(1, range.from());
-                    statement.setKey(2, range.to());
-                    statement.setKey(3, range.to());
-                },
-                row -> row.getKey("queue"));
+        String to = scope.stored(range.to());
+        return session.query(queues, row -> scope.key(row, "queue"), scope.stored(range.from()), to, to);
     }
 }

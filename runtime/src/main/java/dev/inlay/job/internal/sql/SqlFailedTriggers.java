@@ -22,16 +22,13 @@ final class SqlFailedTriggers implements FailedTriggerStore {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
-    /** Runs queries. */
-    interface Reader {
-        <T> Mono<T> read(SqlSession.Work<T> work);
-    }
-
+    private final FailedRows rows;
     private final JobWriter writes;
-    private final Reader reads;
+    private final JobReader reads;
     private final Set<String> waitingTrims = ConcurrentHashMap.newKeySet();
 
-    SqlFailedTriggers(JobWriter writes, Reader reads) {
+    SqlFailedTriggers(FailedRows rows, JobWriter writes, JobReader reads) {
+        this.rows = rows;
         this.writes = writes;
         this.reads = reads;
     }
@@ -39,21 +36,21 @@ final class SqlFailedTriggers implements FailedTriggerStore {
     @Override
     public Mono<FailedTriggers.Page> list(String prefix, int limit, Instant now) {
         int listed = Math.max(0, Math.min(limit, FailedTriggers.MAX_LISTED));
-        return reads.read(database -> new FailedTriggers.Page(
-                FailedRows.count(database, prefix, null, now),
-                FailedRows.list(database, prefix, listed, true, now).stream()
-                        .map(FailedRows.Row::trigger)
+        return reads.read(session -> new FailedTriggers.Page(
+                rows.count(session, prefix, null, now),
+                rows.list(session, prefix, listed, true, now).stream()
+                        .map(FailedRows.Entry::trigger)
                         .toList()));
     }
 
     @Override
     public Mono<Integer> retry(String prefix, @Nullable String id, Instant now) {
-        return writes.transaction(database -> FailedRows.retry(database, prefix, id, now));
+        return writes.transaction(session -> rows.retry(session, prefix, id, now));
     }
 
     @Override
     public Mono<Integer> discard(String prefix, @Nullable String id, Instant now) {
-        return writes.transaction(database -> FailedRows.discard(database, prefix, id, now));
+        return writes.transaction(session -> rows.discard(session, prefix, id, now));
     }
 
     /** Triggers that fail at the same time share one statement. Never fails, because the next one does the same. */
@@ -61,9 +58,9 @@ final class SqlFailedTriggers implements FailedTriggerStore {
     public Mono<Void> trim(String prefix, Retention retention, Instant now) {
         return Mono.defer(() -> !waitingTrims.add(prefix)
                 ? Mono.empty()
-                : writes.transaction(database -> {
+                : writes.transaction(session -> {
                             waitingTrims.remove(prefix);
-                            return FailedRows.trim(database, prefix, retention, now);
+                            return rows.trim(session, prefix, retention, now);
                         })
                         .doOnNext(TriggerLog::discarded)
                         .doOnError(error -> {

@@ -1,4 +1,4 @@
-/** The statements and rows of a scheduler's tables, for any driver. */
+/** The statements and rows of a scheduler's tables, in PostgreSQL or SQLite. */
 @NullMarked
 package dev.inlay.job.internal.sql;
 

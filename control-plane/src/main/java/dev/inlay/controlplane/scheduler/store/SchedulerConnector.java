@@ -1,0 +1,90 @@
+package dev.inlay.controlplane.scheduler.store;
+
+import dev.inlay.internal.sql.ConnectionPool;
+import dev.inlay.internal.sql.Connector;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.SessionSetup;
+import dev.inlay.jni.internal.SqliteLibrary;
+import dev.inlay.job.internal.sql.JobScope;
+import dev.inlay.time.TimeSource;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Properties;
+
+/** Opens connections to the scheduler's database, and creates or migrates its tables. */
+final class SchedulerConnector implements Connector {
+
+    private final String url;
+    private final Dialect dialect;
+    private final Properties properties;
+
+    /** @throws IllegalArgumentException if the database is not supported */
+    SchedulerConnector(String url, Properties credentials) {
+        this.url = url;
+        this.dialect = Dialect.of(url);
+        this.properties = dialect.defaults();
+        properties.putAll(credentials);
+    }
+
+    JobScope scope() {
+        return Schema.scope(dialect);
+    }
+
+    /** A new pool. Its calls have no timeout but that of the driver, which the URL can set. */
+    Database pool(String name, int size) {
+        return new Database(
+                new ConnectionPool(name, this, size, Duration.ZERO, TimeSource.system()),
+                SessionSetup.NONE,
+                Duration.ZERO);
+    }
+
+    @Override
+    public String address() {
+        // The URL of a server may contain a password.
+        return dialect == Dialect.SQLITE ? url : "PostgreSQL";
+    }
+
+    @Override
+    public Session open() throws SQLException {
+        Session session = connect();
+        try {
+            // With each connection, so that no statement reaches tables of another version.
+            Schema.migrate(session.connection(), dialect, url);
+            return session;
+        } catch (SQLException | RuntimeException | Error e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    private Session connect() throws SQLException {
+        if (dialect == Dialect.POSTGRESQL) {
+            return new Session(PostgresConnections.open(url, properties));
+        }
+        SqliteLibrary.load();
+        return new Session(DriverManager.getConnection(url, properties));
+    }
+
+    /** SQLite's errors have no SQLSTATE, and leave the connection usable. */
+    @Override
+    public Fault classify(SQLException error) {
+        String state = Objects.requireNonNullElse(error.getSQLState(), "");
+        if (state.startsWith("08") || state.startsWith("57P") || state.equals("25P03")) {
+            return Fault.DISCONNECTED;
+        }
+        return switch (state) {
+            case PostgresProbes.READ_ONLY -> Fault.READ_ONLY;
+            case "40001", "40P01" -> Fault.DEADLOCK;
+            default -> Fault.OTHER;
+        };
+    }
+
+    @Override
+    public RuntimeException failure(SQLException error, boolean isBeforeWork) {
+        return new IllegalStateException(error.getMessage(), error);
+    }
+}

@@ -1,0 +1,207 @@
+package dev.inlay.job.internal.sql;
+
+import com.google.protobuf.Any;
+import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.job.internal.trigger.Trigger;
+import java.io.UncheckedIOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The statements that move triggers into the queue of this replica, and out of it; see {@link JobStore}. */
+final class ClaimStatements {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+
+    private static final String TARGET = "target:";
+
+    /** When to look again for jobs that another replica is claiming. */
+    private static final Duration CLAIM_DELAY = Duration.ofMillis(20);
+
+    private static final int LOAD_BATCH = 32;
+
+    private final JobScope scope;
+    private final JobRows rows;
+    private final ReplicaTable replicas;
+    private final String nextDue;
+    private final String claim;
+    private final String claimed;
+    private final String load;
+    private final String park;
+    private final String end;
+    private final String reschedule;
+
+    /** A claimed job and its data. */
+    private record Loaded(String key, long generation, int triggered, int failures, Any data) {
+
+        boolean isFor(Trigger trigger) {
+            return key.equals(trigger.key())
+                    && generation == trigger.generation()
+                    && triggered == trigger.progress().triggered()
+                    && failures == trigger.progress().failures();
+        }
+    }
+
+    ClaimStatements(JobScope scope, ReplicaTable replicas) {
+        this.scope = scope;
+        this.rows = new JobRows(scope);
+        this.replicas = replicas;
+        String jobs = scope.jobs();
+        // A replica learns only at its next renewal that it has been evicted. What it delivered until then would be
+        // returned by the others, and delivered again.
+        String ifRegistered = " from " + jobs + " where exists (select 1 from " + scope.replicas()
+                + " where id = ? and run = ?) and queue = ?";
+        String inBatch = " in (?" + ", ?".repeat(LOAD_BATCH - 1) + ")";
+        this.nextDue = "select due_at from " + jobs + " where queue = ? order by due_at limit 1";
+        this.claim = "with due as materialized (select job_key" + ifRegistered
+                + " and due_at <= ? order by due_at limit ?" + scope.skipLocked() + ") update " + jobs
+                + " set queue = ? where job_key in (select job_key from due) returning " + JobRows.TRIGGER;
+        this.claimed = "select " + JobRows.TRIGGER + " from " + jobs + " where queue = ?";
+        // Not the data of a job that has replaced the claimed one: they can be much larger than expected.
+        this.load = "select job_key, generation, triggered, failures, data" + ifRegistered + " and job_key" + inBatch
+                + " and generation" + inBatch;
+        this.park = "update " + jobs + " set queue = ?" + JobRows.IN_QUEUE;
+        this.end = "delete from " + jobs + JobRows.IN_QUEUE;
+        this.reschedule = "update " + jobs + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?"
+                + JobRows.IN_QUEUE;
+    }
+
+    JobStore.Claimed claimDue(Session session, Instant now, int limit) throws SQLException {
+        Instant next = nextDue(session);
+        if (next == null || next.isAfter(now)) {
+            return new JobStore.Claimed(List.of(), next);
+        }
+        List<Trigger> triggers = claim(session, JobRows.SCHEDULED, Micros.of(now), limit);
+        next = nextDue(session);
+        boolean areLocked = triggers.size() < limit && next != null && !next.isAfter(now);
+        return new JobStore.Claimed(triggers, areLocked ? now.plus(CLAIM_DELAY) : next);
+    }
+
+    private @Nullable Instant nextDue(Session session) throws SQLException {
+        List<Long> next = session.query(nextDue, row -> row.require(0, Long.class), scope.stored(JobRows.SCHEDULED));
+        return next.isEmpty() ? null : Micros.toInstant(next.get(0));
+    }
+
+    List<Trigger> claimParked(Session session, String target, int limit) throws SQLException {
+        return claim(session, TARGET + target, Long.MAX_VALUE, limit);
+    }
+
+    private List<Trigger> claim(Session session, String queue, long latestDue, int limit) throws SQLException {
+        Replica self = replicas.self();
+        return readable(
+                        session,
+                        claim,
+                        rows::trigger,
+                        scope.stored(self.id()),
+                        self.run(),
+                        scope.stored(queue),
+                        latestDue,
+                        limit,
+                        scope.stored(ReplicaTable.queueOf(self)))
+                .stream()
+                .sorted(Comparator.comparing(trigger -> trigger.progress().due()))
+                .toList();
+    }
+
+    List<Trigger> claimed(Session session) throws SQLException {
+        return readable(session, claimed, rows::trigger, scope.stored(replicas.ownQueue()));
+    }
+
+    List<String> parkedTargets(Session session) throws SQLException {
+        return replicas.queues(session, TARGET).stream()
+                .map(queue -> queue.substring(TARGET.length()))
+                .toList();
+    }
+
+    List<Optional<Any>> load(Session session, List<Trigger> triggers) throws SQLException {
+        List<Optional<Any>> data = new ArrayList<>(triggers.size());
+        for (int from = 0; from < triggers.size(); from += LOAD_BATCH) {
+            List<Trigger> batch = triggers.subList(from, Math.min(from + LOAD_BATCH, triggers.size()));
+            List<Loaded> loaded = readable(session, load, this::loaded, loadParameters(batch));
+            batch.forEach(trigger -> data.add(loaded.stream()
+                    .filter(row -> row.isFor(trigger))
+                    .map(Loaded::data)
+                    .findFirst()));
+        }
+        return data;
+    }
+
+    /** The statement is always the same, so that it is only compiled once. Repeated keys change nothing. */
+    private Object[] loadParameters(List<Trigger> batch) {
+        Replica self = replicas.self();
+        Object[] parameters = new Object[3 + 2 * LOAD_BATCH];
+        parameters[0] = scope.stored(self.id());
+        parameters[1] = self.run();
+        parameters[2] = scope.stored(ReplicaTable.queueOf(self));
+        for (int i = 0; i < LOAD_BATCH; i++) {
+            Trigger trigger = batch.get(Math.min(i, batch.size() - 1));
+            parameters[3 + i] = scope.stored(trigger.key());
+            parameters[3 + LOAD_BATCH + i] = trigger.generation();
+        }
+        return parameters;
+    }
+
+    private Loaded loaded(Row row) {
+        return new Loaded(
+                scope.key(row, "job_key"),
+                row.require("generation", Long.class),
+                row.require("triggered", Integer.class),
+                row.require("failures", Integer.class),
+                Objects.requireNonNullElse(JobRows.data(row), Any.getDefaultInstance()));
+    }
+
+    /** Leaves out a row that cannot be read, so that it does not stop the other jobs. It stays claimed until this replica ends. */
+    private <T> List<T> readable(Session session, String sql, Function<Row, T> read, Object... parameters)
+            throws SQLException {
+        Function<Row, Optional<T>> ifReadable = row -> {
+            try {
+                return Optional.of(read.apply(row));
+            } catch (UncheckedIOException | IllegalArgumentException e) {
+                LOG.error(
+                        "Job {} is not triggered: {} (cure: replace or delete it)",
+                        scope.key(row, "job_key"),
+                        e.getMessage());
+                return Optional.empty();
+            }
+        };
+        return session.query(sql, ifReadable, parameters).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    Update park(Trigger trigger) {
+        return new Update(
+                park, () -> rows.inQueue(trigger, replicas.ownQueue(), scope.stored(TARGET + trigger.target())));
+    }
+
+    /** @param next null deletes the job */
+    Update finish(Trigger trigger, @Nullable NextAttempt next) {
+        if (next == null) {
+            return new Update(end, () -> rows.inQueue(trigger, replicas.ownQueue()));
+        }
+        return new Update(
+                reschedule,
+                () -> rows.inQueue(
+                        trigger,
+                        replicas.ownQueue(),
+                        scope.stored(JobRows.SCHEDULED),
+                        Micros.of(next.at()),
+                        Micros.of(next.progress().due()),
+                        next.progress().triggered(),
+                        next.progress().failures()));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.inlay.job.internal.sql;
+
+import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.Work;
+import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.store.StoreException;
+import java.util.concurrent.atomic.AtomicReference;
+import reactor.core.publisher.Mono;
+
+/** Runs one read at a time, so that it holds at most one connection of a pool that others share. Thread-safe and non-blocking. */
+final class JobReader {
+
+    /** What is assumed for the parameters of a read. */
+    private static final int READ_BYTES = 512;
+
+    private final Database database;
+    private final Batcher<Mono<Void>> queue = Batcher.<Mono<Void>>builder(
+                    "the connection", read -> READ_BYTES, reads -> reads.get(0))
+            .batchCount(1)
+            .skipCancelled()
+            .build();
+
+    JobReader(Database database) {
+        this.database = database;
+    }
+
+    /** Empty if the work returns null. */
+    <T> Mono<T> read(Work<T> work) {
+        return Mono.defer(() -> {
+                    AtomicReference<T> result = new AtomicReference<>();
+                    return queue.add(database.read(work).doOnNext(result::set).then())
+                            .then(Mono.fromSupplier(result::get));
+                })
+                .onErrorMap(
+                        error -> !(error instanceof ListTooLongException || error instanceof IllegalArgumentException),
+                        error -> new StoreException(error, false));
+    }
+
+    /** Rejects further reads, and completes after those that are waiting. */
+    Mono<Void> close() {
+        return queue.close();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.inlay.job.internal.sql;
+
+import com.google.protobuf.Any;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The statements that store, read and delete jobs by their keys, in whichever queue they are. */
+public final class JobStatements {
+
+    private final JobScope scope;
+    private final JobRows rows;
+    private final String create;
+    private final String replace;
+    private final String get;
+    private final String getWithProgress;
+    private final String size;
+    private final String list;
+    private final String page;
+    private final String delete;
+    private final String deleteAll;
+
+    public JobStatements(JobScope scope) {
+        this.scope = scope;
+        this.rows = new JobRows(scope);
+        String insert = "insert into " + scope.jobs() + " (" + JobRows.ALL + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+        String withKey = " from " + scope.jobs() + " where job_key = ?";
+        String inRange = " from " + scope.jobs() + JobRows.IN_RANGE;
+        this.create = insert + " on conflict (job_key) do nothing";
+        this.replace = insert + JobRows.OR_REPLACE;
+        this.get = "select " + JobRows.JOB + withKey;
+        this.getWithProgress = "select " + JobRows.TRIGGER + ", data" + withKey;
+        this.size = "select coalesce(sum(" + JobRows.BYTES + "), 0)" + inRange;
+        this.list = "select " + JobRows.JOB + inRange + " order by job_key";
+        this.page = "select " + JobRows.TRIGGER + " from " + scope.jobs()
+                + " where job_key > ? and job_key < ? order by job_key limit ?";
+        this.delete = "delete" + withKey;
+        this.deleteAll = "delete" + inRange;
+    }
+
+    Update create(Trigger first, Supplier<String> queue, @Nullable Any data, boolean overwrite) {
+        return new Update(overwrite ? replace : create, () -> rows.values(first, queue.get(), data));
+    }
+
+    /** Schedules jobs with their progress, in place of those with the same keys. */
+    public <T> long[] restore(
+            Session session, List<T> jobs, Function<T, Trigger> trigger, Function<T, @Nullable Any> data)
+            throws SQLException {
+        List<@Nullable Object[]> values = new ArrayList<>(jobs.size());
+        jobs.forEach(job -> values.add(rows.values(trigger.apply(job), JobRows.SCHEDULED, data.apply(job))));
+        return session.batch(replace, values);
+    }
+
+    @Nullable NamedJob get(Session session, String key) throws SQLException {
+        List<NamedJob> found = session.query(get, JobRows::job, scope.stored(key));
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    /** @param combine gets the job with its progress, and its data or null */
+    public <T> Optional<T> getWithProgress(Session session, String key, BiFunction<Trigger, @Nullable Any, T> combine)
+            throws SQLException {
+        return session
+                .query(getWithProgress, row -> combine.apply(rows.trigger(row), JobRows.data(row)), scope.stored(key))
+                .stream()
+                .findFirst();
+    }
+
+    List<NamedJob> list(Session session, String prefix) throws SQLException {
+        Object[] range = range(prefix);
+        long bytes =
+                session.query(size, row -> row.require(0, Long.class), range).get(0);
+        if (bytes > ListTooLongException.MAX_BYTES) {
+            throw new ListTooLongException(bytes, ListTooLongException.MAX_BYTES);
+        }
+        return session.query(list, JobRows::job, range);
+    }
+
+    /** The first jobs between two keys, in the order of their keys. */
+    public List<Trigger> page(Session session, String after, String before, int limit) throws SQLException {
+        return session.query(page, rows::trigger, scope.stored(after), scope.stored(before), limit);
+    }
+
+    public Update delete(String key) {
+        return new Update(delete, () -> new Object[] {scope.stored(key)});
+    }
+
+    public Update deleteAll(String prefix) {
+        return new Update(deleteAll, () -> range(prefix));
+    }
+
+    private Object[] range(String prefix) {
+        KeyRange range = KeyRange.of(prefix);
+        return new Object[] {scope.stored(range.from()), scope.stored(range.to())};
+    }
+}

@@ -163,10 +163,11 @@ class SchedulerFailoverTests {
         resources.push(proxy);
         start("only", host(proxy.port()));
 
-        proxy.silencePresent();
+        proxy.swallowReplies();
         eventually(
                 () -> assertThat(readiness.unmet()).singleElement().asString().contains("no response"));
 
+        proxy.passReplies();
         proxy.cut();
         eventually(() -> assertThat(readiness.isReady()).isTrue());
     }

@@ -66,7 +66,7 @@ final class SchedulerConnector implements Connector {
             return new Session(PostgresConnections.open(url, properties));
         }
         SqliteLibrary.load();
-        return new Session(DriverManager.getConnection(url, properties));
+        return Session.withStatementCache(DriverManager.getConnection(url, properties));
     }
 
     /** SQLite's errors have no SQLSTATE, and leave the connection usable. */

@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,26 @@ class JobWriterTests {
 
         assertThat(both.onErrorReturn(StoreException.class, -1L).block(LIMIT)).isEqualTo(-1);
         assertThat(count()).containsExactly(0);
+    }
+
+    @Test
+    void resultsArriveInTheOrderOfTheCommits() {
+        List<Integer> results = new CopyOnWriteArrayList<>();
+
+        // The operations wait until there are enough for several commits.
+        CompletableFuture<Void> subscribed = new CompletableFuture<>();
+        queue.transaction(session -> subscribed.join()).subscribe();
+        CompletableFuture<Void> done = Mono.when(IntStream.range(0, 3_000)
+                        .mapToObj(i -> insert(i).doOnNext(changed -> results.add(i)))
+                        .toList())
+                .toFuture();
+        subscribed.complete(null);
+        Mono.fromFuture(done).block(LIMIT);
+
+        assertThat(results)
+                .isEqualTo(database.query(
+                                "select number from numbers order by rowid", row -> row.require(0, Integer.class))
+                        .block(LIMIT));
     }
 
     @Test

@@ -92,8 +92,8 @@ final class ClaimStatements {
     }
 
     private @Nullable Instant nextDue(Session session) throws SQLException {
-        List<Long> next = session.query(nextDue, row -> row.require(0, Long.class), scope.stored(JobRows.SCHEDULED));
-        return next.isEmpty() ? null : Micros.toInstant(next.get(0));
+        return session.queryFirst(
+                nextDue, row -> Micros.toInstant(row.require(0, Long.class)), scope.stored(JobRows.SCHEDULED));
     }
 
     List<Trigger> claimParked(Session session, String target, int limit) throws SQLException {

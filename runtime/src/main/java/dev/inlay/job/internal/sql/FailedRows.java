@@ -115,9 +115,9 @@ public final class FailedRows {
 
     /** The prefix of the first application in a range that has failed triggers; null if there is none. */
     public @Nullable String firstApplication(Session session, KeyRange range) throws SQLException {
-        List<String> keys = session.query(
+        String key = session.queryFirst(
                 first, row -> scope.key(row, "job_key"), scope.stored(range.from()), scope.stored(range.to()));
-        return keys.isEmpty() ? null : keys.get(0).substring(0, keys.get(0).length() - FailedJobs.ID_LENGTH);
+        return key == null ? null : key.substring(0, key.length() - FailedJobs.ID_LENGTH);
     }
 
     /** @param id null for all */

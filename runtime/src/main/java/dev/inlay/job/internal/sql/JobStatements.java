@@ -62,17 +62,14 @@ public final class JobStatements {
     }
 
     @Nullable NamedJob get(Session session, String key) throws SQLException {
-        List<NamedJob> found = session.query(get, JobRows::job, scope.stored(key));
-        return found.isEmpty() ? null : found.get(0);
+        return session.queryFirst(get, JobRows::job, scope.stored(key));
     }
 
     /** @param combine gets the job with its progress, and its data or null */
     public <T> Optional<T> getWithProgress(Session session, String key, BiFunction<Trigger, @Nullable Any, T> combine)
             throws SQLException {
-        return session
-                .query(getWithProgress, row -> combine.apply(rows.trigger(row), JobRows.data(row)), scope.stored(key))
-                .stream()
-                .findFirst();
+        return Optional.ofNullable(session.queryFirst(
+                getWithProgress, row -> combine.apply(rows.trigger(row), JobRows.data(row)), scope.stored(key)));
     }
 
     List<NamedJob> list(Session session, String prefix) throws SQLException {

@@ -134,11 +134,11 @@ final class ReplicaTable {
         if (!scope.isPostgres()) {
             return "";
         }
-        List<String> run = session.query(WRITABLE_SERVER, row -> row.require(0, String.class));
-        if (run.isEmpty()) {
+        String run = session.queryFirst(WRITABLE_SERVER, row -> row.require(0, String.class));
+        if (run == null) {
             throw new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
         }
-        return run.get(0);
+        return run;
     }
 
     private Replica replica(Row row) {

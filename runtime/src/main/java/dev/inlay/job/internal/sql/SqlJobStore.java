@@ -93,10 +93,10 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<Replica>> renew() {
-        return withoutWaiting(replicas::renew).flatMap(found -> {
-            Mono<Void> returned = Mono.fromRunnable(() -> returnLater(found));
-            return checkServer(found).then(returned).thenReturn(found.registered());
-        });
+        return withoutWaiting(replicas::renew)
+                .delayUntil(this::checkServer)
+                .doOnNext(this::returnLater)
+                .map(Snapshot::registered);
     }
 
     private Mono<Void> checkServer(Snapshot found) {

@@ -18,6 +18,18 @@
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- Only annotations. -->
+          <groupId>org.checkerframework</groupId>
+          <artifactId>checker-qual</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- No component uses these two. Releases have brought them, and applications may rely on that. -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
       <artifactId>r2dbc-postgresql</artifactId>
     </dependency>
     <dependency>

@@ -5,6 +5,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
@@ -35,9 +37,18 @@ public final class BlockingMigrator {
         await(migrator.version().then());
     }
 
-    private static void await(Mono<Void> work) throws SQLException {
+    /**
+     * The version of the tables; 0 if there are none.
+     *
+     * @throws NewerFormatException if the tables are newer
+     */
+    public int version() throws SQLException {
+        return Objects.requireNonNull(await(migrator.version()));
+    }
+
+    private static <T> @Nullable T await(Mono<T> work) throws SQLException {
         try {
-            work.block();
+            return work.block();
         } catch (RuntimeException e) {
             if (Exceptions.unwrap(e) instanceof SQLException failure) {
                 throw failure;

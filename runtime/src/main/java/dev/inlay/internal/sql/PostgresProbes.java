@@ -25,4 +25,16 @@ public final class PostgresProbes {
             "the server is read-only (expected: the address of the primary, or those of all servers, separated by commas)";
 
     private PostgresProbes() {}
+
+    /**
+     * True behind a pooler such as PgBouncer, where the next transaction may run in another session. A pooler makes up the process id, as
+     * other proxies do, too. But it also opens the sessions itself, and so cannot pass on the settings of the driver's startup message.
+     * One setting is not enough, because the pooler may be configured to send it as well.
+     *
+     * @param backendPid what the driver was told at the login
+     */
+    public static String isPooled(int backendPid) {
+        return "select pg_backend_pid() <> " + backendPid + " and bool_or(source <> 'client') from pg_settings"
+                + " where name in ('client_encoding', 'DateStyle', 'application_name')";
+    }
 }

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** One JDBC connection, with the parameters and rows of {@link Sql}. All methods block, and only {@link #abort} is thread-safe. */
 public final class Session implements AutoCloseable {
 
-    private static final int FIRST_FETCH_ROWS = 8;
+    /** How many rows to fetch while their size is not known. */
+    public static final int FIRST_FETCH_ROWS = 8;
+
     private static final int MAX_FETCH_ROWS = 1_000;
     private static final long FETCH_BYTES = 1 << 20;
 
@@ -128,22 +130,31 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Reads the rows of a statement that has been prepared. In a transaction, only about a megabyte of them is in memory at a time.
+     * Reads the rows of a statement whose markers are {@code ?}. In a transaction, only about a megabyte of them is in memory at a time.
      *
      * @param read returns the size of the row in bytes
      */
-    public static void scan(PreparedStatement statement, ToLongFunction<Row> read) throws SQLException {
-        statement.setFetchSize(FIRST_FETCH_ROWS);
-        try (ResultSet result = statement.executeQuery()) {
+    public void scan(String sql, ToLongFunction<Row> read, @Nullable Object... parameters) throws SQLException {
+        // A driver may need a prepared statement to read in parts.
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            Markers.inOrder(sql).bind(statement, parameters);
+            statement.setPoolable(parameters.length > 0);
+            statement.setFetchSize(FIRST_FETCH_ROWS);
+            ResultSet result = statement.executeQuery();
             Row row = new JdbcRow(result);
-            long largest = 1;
+            long largest = 0;
             while (result.next()) {
                 largest = Math.max(largest, read.applyAsLong(row));
-                result.setFetchSize((int) Math.max(1, Math.min(MAX_FETCH_ROWS, FETCH_BYTES / largest)));
+                result.setFetchSize(fetchRows(largest));
             }
         } catch (JdbcRow.ReadFailure e) {
             throw e.failure;
         }
+    }
+
+    /** How many rows to fetch next, if the largest one so far had this size. */
+    public static int fetchRows(long largestBytes) {
+        return (int) Math.min(MAX_FETCH_ROWS, FETCH_BYTES / (largestBytes + 1) + 1);
     }
 
     /** Commits all statements of the work, or none. Within a transaction, the work becomes a part of that. */

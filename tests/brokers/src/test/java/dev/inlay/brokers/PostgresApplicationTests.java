@@ -12,9 +12,13 @@ import dev.inlay.state.StateClient;
 import dev.inlay.state.StateOperation;
 import dev.inlay.testkit.component.Calls;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,6 +128,53 @@ class PostgresApplicationTests {
                 "spring.sql.init.schema-locations=classpath:dev/inlay/component/postgres/state-v2.sql"));
 
         assertThat(keys("shop.state")).containsExactly("shop||order");
+    }
+
+    /** Reaches the server whatever the host is, as the connectors of cloud providers do. */
+    public static final class Tunnel extends SocketFactory {
+
+        private final int target;
+
+        public Tunnel(Properties properties) {
+            target = Integer.parseInt(properties.getProperty("tunnelPort"));
+        }
+
+        @Override
+        public Socket createSocket() throws IOException {
+            return new Socket(InetAddress.getLoopbackAddress(), target);
+        }
+
+        @Override
+        public Socket createSocket(String host, int unused) throws IOException {
+            return createSocket();
+        }
+
+        @Override
+        public Socket createSocket(String host, int unused, InetAddress local, int localPort) throws IOException {
+            return createSocket();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int unused) throws IOException {
+            return createSocket();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int unused, InetAddress local, int localPort) throws IOException {
+            return createSocket();
+        }
+    }
+
+    @Test
+    void the_store_uses_the_socket_factory_of_the_applications_url() {
+        save(application(
+                STORE,
+                PATIENT,
+                "spring.datasource.url=jdbc:postgresql:///" + database + "?socketFactory=" + Tunnel.class.getName()
+                        + "&tunnelPort=" + server.port(),
+                "spring.datasource.username=postgres"));
+
+        assertThat(keys("state")).containsExactly("shop||order");
     }
 
     @Test

@@ -1,25 +1,30 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.binding.BindingException;
-import dev.inlay.codec.JsonText;
-import dev.inlay.internal.memory.BulkLimits;
-import io.r2dbc.spi.Connection;
-import io.r2dbc.spi.Result;
-import io.r2dbc.spi.Statement;
+import dev.inlay.internal.sql.Session;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** The SQL of a call of the binding, with its parameters. */
-record BindingStatement(String sql, JsonParameters parameters) {
+record BindingStatement(String sql, ScriptText text, JsonParameters parameters) {
 
     /** The only statement with parameters that {@code PREPARE} refuses. */
     private static final Pattern CALL = Pattern.compile("(?i)\\s*call\\b");
+    /** Can run in a transaction, which the driver needs to read a result in parts. */
+    private static final Pattern QUERY =
+            Pattern.compile("(?i)(?:[\\s(]|--.*+|/\\*[^*]*+\\*/)*+(select|with|values|table)\\b");
+    /** The driver closes a connection on which a script has left another style than ISO. */
+    private static final Pattern DATE_STYLE = Pattern.compile("(?i)\\bdatestyle\\b");
 
     private static final String ARRAY_TYPES = """
             select t.typcategory = 'A' from pg_prepared_statements s
@@ -33,78 +38,93 @@ record BindingStatement(String sql, JsonParameters parameters) {
             throw BindingException.invalidRequest(
                     "required metadata not set: sql (expected: a statement without U+0000)");
         }
-        return new BindingStatement(sql, JsonParameters.of(metadata.getOrDefault("params", "")));
-    }
-
-    /** The rows that the last statement has changed or returned. */
-    Mono<Long> exec(Connection connection) {
-        return results(connection)
-                .concatMap(result -> Mono.from(result.getRowsUpdated()).defaultIfEmpty(0L))
-                .last(0L);
-    }
-
-    /** The rows as a JSON array of arrays. Reading stops at the limit. */
-    Mono<byte[]> query(Connection connection, long maxBytes) {
-        return Mono.defer(() -> {
-            AtomicLong size = new AtomicLong(1);
-            Flux<byte[]> rows = results(connection)
-                    .concatMap(result -> result.map((row, columns) -> JsonValues.of(row)))
-                    .doOnNext(row -> {
-                        if (size.addAndGet(row.length + 1L) > maxBytes) {
-                            throw BindingException.invalidRequest("the result has more than " + maxBytes
-                                    + " bytes (cure: a LIMIT, or a higher maxResultBytes)");
-                        }
-                    });
-            return BulkLimits.collect(rows, row -> row.length).map(JsonText::list);
-        });
-    }
-
-    private Flux<Result> results(Connection connection) {
-        return arrayTypes(connection).flatMapMany(arrays -> execute(connection, sql, arrays));
-    }
-
-    /** For each parameter whether it is an array. The driver does not pass on what the server says about them. */
-    private Mono<List<Boolean>> arrayTypes(Connection connection) {
-        if (!parameters.needTypes() || CALL.matcher(sql).lookingAt()) {
-            return Mono.just(Collections.nCopies(parameters.size(), true));
+        JsonParameters parameters = JsonParameters.of(metadata.getOrDefault("params", ""));
+        ScriptText text = ScriptText.of(sql);
+        int count = parameters.size();
+        boolean usesEach = text.indexes().size() == count
+                && text.indexes().stream().allMatch(index -> index >= 0 && index < count);
+        if (count > 0 && !(usesEach && text.isOneStatement())) {
+            throw BindingException.invalidRequest("sql does not match its " + count
+                    + " params (expected: one statement with closed quotes, and a value for each of $1, $2, …)");
         }
-        // The driver wants a value for each placeholder; the server does not use them.
-        Flux<Result> prepared = execute(connection, "prepare inlay_types as " + sql, null);
-        return prepared.concatMap(Result::getRowsUpdated)
-                .then(Mono.defer(() -> Database.rows(
-                        connection.createStatement(ARRAY_TYPES),
-                        row -> Boolean.TRUE.equals(row.get(0, Boolean.class)))))
-                .delayUntil(types -> Database.execute(connection.createStatement("deallocate inlay_types")));
+        return new BindingStatement(sql, text, parameters);
     }
 
-    /** @param arrays null to bind no real values */
-    private Flux<Result> execute(Connection connection, String text, @Nullable List<Boolean> arrays) {
-        return Flux.defer(() -> {
-            try {
-                Statement statement = connection.createStatement(text);
-                for (int i = 0; i < parameters.size(); i++) {
-                    if (arrays == null) {
-                        statement.bindNull(i, String.class);
-                    } else {
-                        bind(statement, i, parameters.text(i, i < arrays.size() && arrays.get(i)));
-                    }
-                }
-                return Flux.<Result>from(statement.execute());
-            } catch (IllegalArgumentException
-                    | IllegalStateException
-                    | IndexOutOfBoundsException
-                    | UnsupportedOperationException e) {
-                throw BindingException.invalidRequest("sql does not match its " + parameters.size()
-                        + " params (expected: closed quotes, and a value for each of $1, $2, …): " + e.getMessage());
+    /** About how much memory it takes. */
+    long size() {
+        return 2L * sql.length() + parameters.bytes();
+    }
+
+    /**
+     * Executes the SQL, and returns the number of rows that its last statement has changed or returned.
+     *
+     * @param rows gets each row as a JSON array
+     */
+    long execute(Session session, Consumer<byte[]> rows) throws SQLException {
+        boolean isQuery = text.isOneStatement() && QUERY.matcher(sql).lookingAt();
+        if (isQuery && text.indexes().size() == parameters.size()) {
+            return Objects.requireNonNull(session.transaction(open -> executePrepared(open, rows)));
+        }
+        return parameters.size() > 0 ? executePrepared(session, rows) : executeScript(session, rows);
+    }
+
+    private long executeScript(Session session, Consumer<byte[]> rows) throws SQLException {
+        boolean restoresStyle = DATE_STYLE.matcher(sql).find() && !text.isOneStatement();
+        try (Statement statement = session.connection().createStatement()) {
+            statement.setEscapeProcessing(false);
+            boolean hasRows = statement.execute(restoresStyle ? sql + "\n; set datestyle = iso" : sql);
+            List<Long> counts = read(statement, hasRows, rows);
+            int last = counts.size() - (restoresStyle ? 2 : 1);
+            return last < 0 ? 0 : counts.get(last);
+        }
+    }
+
+    private long executePrepared(Session session, Consumer<byte[]> rows) throws SQLException {
+        List<Boolean> arrays = arrayTypes(session);
+        try (PreparedStatement statement = session.connection().prepareStatement(text.jdbc())) {
+            int position = 1;
+            for (int index : text.indexes()) {
+                // Lets the server infer the type from the statement.
+                statement.setObject(position++, parameters.text(index, arrays.get(index)), Types.OTHER);
             }
-        });
+            statement.setFetchSize(Session.FIRST_FETCH_ROWS);
+            return read(statement, statement.execute(), rows).get(0);
+        }
     }
 
-    private static void bind(Statement statement, int index, @Nullable String text) {
-        if (text == null) {
-            statement.bindNull(index, TextCodec.Text.class);
-        } else {
-            statement.bind(index, TextCodec.Text.untyped(text));
+    /** For each result the number of its rows. */
+    private static List<Long> read(Statement statement, boolean firstHasRows, Consumer<byte[]> rows)
+            throws SQLException {
+        List<Long> counts = new ArrayList<>();
+        for (boolean hasRows = firstHasRows;
+                hasRows || statement.getLargeUpdateCount() >= 0;
+                hasRows = statement.getMoreResults()) {
+            counts.add(hasRows ? read(statement.getResultSet(), rows) : statement.getLargeUpdateCount());
         }
+        return counts;
+    }
+
+    private static long read(ResultSet result, Consumer<byte[]> rows) throws SQLException {
+        long count = 0;
+        long largest = 0;
+        while (result.next()) {
+            byte[] row = JsonValues.of(result);
+            rows.accept(row);
+            count++;
+            largest = Math.max(largest, row.length);
+            result.setFetchSize(Session.fetchRows(largest));
+        }
+        return count;
+    }
+
+    /** For each parameter whether it is an array. The driver does not know that of a domain. */
+    private List<Boolean> arrayTypes(Session session) throws SQLException {
+        if (!parameters.needTypes() || CALL.matcher(sql).lookingAt()) {
+            return Collections.nCopies(parameters.size(), true);
+        }
+        session.execute("prepare inlay_types as " + sql);
+        List<Boolean> arrays = session.query(ARRAY_TYPES, row -> row.require(0, Boolean.class));
+        session.execute("deallocate inlay_types");
+        return arrays;
     }
 }

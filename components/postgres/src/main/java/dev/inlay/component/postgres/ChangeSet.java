@@ -1,6 +1,5 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.component.postgres.ByteArraysCodec.ByteArrays;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -21,13 +20,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Several operations as the parameters of {@link StateStatements#change}: checks of the rows as they are before it, and one write for
- * each key, since a statement can change a row only once.
+ * Changes without a common key as the parameters of {@link StateStatements#change}: checks of the rows as they are before it, and one
+ * write for each key, since a statement can change a row only once.
  */
 final class ChangeSet {
 
-    private static final byte[] NOTHING = {};
-    private static final StateValue NO_VALUE = StateValue.raw(NOTHING);
+    private static final StateValue NO_VALUE = StateValue.raw(new byte[0]);
 
     private final StateLayout layout;
     private final List<Check> checks = new ArrayList<>();
@@ -47,56 +45,78 @@ final class ChangeSet {
     private enum Effect {
         SET,
         DELETE,
+        /** A delete in a transaction, which also removes a row that a concurrent one is inserting. */
+        ERASE,
         /** The key has no value and gets none, and nobody may give it one before the commit. */
         CLAIM
     }
 
-    /** A condition, and the failure if it is false. */
-    record Check(String key, String condition, StateValue operand, Supplier<StateStoreException> failure) {}
+    /**
+     * A condition, and the failure of its change if it is false.
+     *
+     * @param number that of the change in the statement
+     */
+    record Check(
+            Change change,
+            int number,
+            String key,
+            String condition,
+            StateValue operand,
+            Supplier<StateStoreException> failure) {}
 
-    private record Write(Effect effect, StateValue value, long ttl) {}
+    /** @param number that of its change */
+    private record Write(int number, Effect effect, StateValue value, long ttl) {}
 
     /** @throws dev.inlay.state.InvalidEtagException if an ETag is malformed */
-    ChangeSet(StateLayout layout, List<StoreOperation> operations, List<ExpectedValue> expected) {
+    ChangeSet(StateLayout layout, List<Change> changes) {
         this.layout = layout;
-        for (ExpectedValue each : expected) {
-            StateValue value = each.value();
-            check(
-                    each.key(),
-                    value == null ? Condition.ABSENT : value.json() ? Condition.JSON : Condition.VALUE,
-                    value == null ? NOTHING : value.bytes(),
-                    () -> new UnexpectedValueException(each));
+        for (int number = 0; number < changes.size(); number++) {
+            Change change = changes.get(number);
+            for (ExpectedValue each : change.expected) {
+                add(change, number, each);
+            }
+            for (StoreOperation each : change.operations) {
+                add(change, number, each);
+            }
         }
-        operations.forEach(this::add);
         for (Check check : checks) {
+            checkedKeys.add(check.key());
             Write write = writes.get(check.key());
             if (check.condition().equals(Condition.ABSENT.name()) && (write == null || write.effect() != Effect.SET)) {
-                writes.put(check.key(), new Write(Effect.CLAIM, NO_VALUE, 0));
+                writes.put(check.key(), new Write(check.number(), Effect.CLAIM, NO_VALUE, 0));
             }
         }
     }
 
-    private void add(StoreOperation operation) {
+    private void add(Change change, int number, ExpectedValue expected) {
+        StateValue value = expected.value();
+        Condition condition = value == null ? Condition.ABSENT : value.json() ? Condition.JSON : Condition.VALUE;
+        checks.add(new Check(
+                change,
+                number,
+                expected.key(),
+                condition.name(),
+                value == null ? NO_VALUE : value,
+                () -> new UnexpectedValueException(expected)));
+    }
+
+    private void add(Change change, int number, StoreOperation operation) {
         String key = operation.key();
         String etag = operation.etag();
         Write earlier = writes.get(key);
-        Supplier<StateStoreException> mismatch = () -> new EtagMismatchException(key, etag, null);
-        if (etag != null) {
-            byte[] canonical = layout.canonicalEtag(key, etag).getBytes(StandardCharsets.UTF_8);
-            check(key, earlier == null ? Condition.ETAG : Condition.NEVER, canonical, mismatch);
-        } else if (isFirstWrite(operation) && (earlier == null || earlier.effect() == Effect.SET)) {
-            check(key, earlier == null ? Condition.ABSENT : Condition.NEVER, NOTHING, mismatch);
+        if (etag != null || (isFirstWrite(operation) && (earlier == null || earlier.effect() == Effect.SET))) {
+            Condition condition = earlier != null ? Condition.NEVER : etag == null ? Condition.ABSENT : Condition.ETAG;
+            StateValue operand = etag == null
+                    ? NO_VALUE
+                    : StateValue.raw(layout.canonicalEtag(key, etag).getBytes(StandardCharsets.UTF_8));
+            checks.add(new Check(
+                    change, number, key, condition.name(), operand, () -> new EtagMismatchException(key, etag, null)));
         }
         writes.put(
                 key,
                 operation instanceof StoreSet set
-                        ? new Write(Effect.SET, set.value(), ttlOf(set))
-                        : new Write(Effect.DELETE, NO_VALUE, 0));
-    }
-
-    private void check(String key, Condition condition, byte[] operand, Supplier<StateStoreException> failure) {
-        checks.add(new Check(key, condition.name(), StateValue.raw(operand), failure));
-        checkedKeys.add(key);
+                        ? new Write(number, Effect.SET, set.value(), ttlOf(set))
+                        : new Write(number, change.isTransaction() ? Effect.ERASE : Effect.DELETE, NO_VALUE, 0));
     }
 
     static boolean isFirstWrite(StoreOperation operation) {
@@ -124,21 +144,20 @@ final class ChangeSet {
         return writes.keySet().toArray(String[]::new);
     }
 
-    /** @param isAtomic whether a failed check prevents all writes, or only that of its key */
-    Object[] parameters(boolean isAtomic) {
+    Object[] parameters() {
         Collection<Write> all = writes.values();
         return new Object[] {
             checks.stream().map(Check::key).toArray(String[]::new),
             checks.stream().map(Check::condition).toArray(String[]::new),
-            new ByteArrays(checks.stream().map(check -> check.operand().bytes()).toList()),
+            checks.stream().map(check -> check.operand().bytes()).toArray(byte[][]::new),
             keys(),
             all.stream().map(write -> write.effect().name()).toArray(String[]::new),
-            new ByteArrays(
-                    all.stream().map(write -> layout.encode(write.value())).toList()),
+            all.stream().map(write -> layout.encode(write.value())).toArray(byte[][]::new),
             all.stream().map(write -> !write.value().json()).toArray(Boolean[]::new),
             all.stream().map(Write::ttl).toArray(Long[]::new),
             writes.keySet().stream().map(checkedKeys::contains).toArray(Boolean[]::new),
-            isAtomic
+            checks.stream().map(Check::number).toArray(Integer[]::new),
+            all.stream().map(Write::number).toArray(Integer[]::new)
         };
     }
 }

@@ -21,7 +21,7 @@ final class ConnectionString {
             "postgres(?:ql)?://(?:(?<login>[^/?]*)@)?(?<hosts>[^@/?]*)(?:/(?<database>[^@?]*))?(?:\\?(?<options>.*))?");
     private static final Pattern HOST = Pattern.compile("\\[?(?<host>[^]:]*|[^]]*:[^]]*(?=]))]?(?::(?<port>\\d*))?");
     private static final Pattern PAIR = Pattern.compile(
-            "(?<name>\\w+)\\s*=\\s*(?:'(?<quoted>(?:[^'\\\\]|\\\\.)*)'|(?<plain>(?!')(?:[^\\s\\\\]|\\\\.)*))(?:\\s+|$)");
+            "(?<name>[\\w.]+)\\s*=\\s*(?:'(?<quoted>(?:[^'\\\\]|\\\\.)*)'|(?<plain>(?!')(?:[^\\s\\\\]|\\\\.)*))(?:\\s+|$)");
 
     /** Libraries for URLs write the spaces of {@code options} as a plus. A plus in a value, as in {@code GMT+3}, stays. */
     private static final Pattern PLUS_AS_SPACE = Pattern.compile("(?<=^-c|\\+-c)\\+|\\+(?=-c|--)");

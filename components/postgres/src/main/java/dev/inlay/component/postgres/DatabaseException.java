@@ -8,14 +8,15 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.PostgresProbes;
-import io.r2dbc.spi.R2dbcException;
-import io.r2dbc.spi.R2dbcTransientResourceException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** PostgreSQL could not do something. The message names the database and the cause. */
 @InternalApi
@@ -28,6 +29,7 @@ public final class DatabaseException extends InlayException implements Permanent
 
     static final String NO_TABLE = "42P01";
     static final String NO_COLUMN = "42703";
+    static final String LOCK_TIMEOUT = "55P03";
 
     private static final String NO_DATABASE = "3D000";
     private static final String PROTOCOL_VIOLATION = "08P01";
@@ -48,16 +50,31 @@ public final class DatabaseException extends InlayException implements Permanent
     }
 
     static DatabaseException of(String address, Throwable cause) {
+        return of(address, cause, false);
+    }
+
+    /** @param isBeforeWork whether no statement has been sent */
+    static DatabaseException of(String address, Throwable cause, boolean isBeforeWork) {
         if (cause instanceof DatabaseException known) {
             return known;
         }
-        String state = cause instanceof R2dbcException sql ? sql.getSqlState() : null;
+        String state = cause instanceof SQLException sql ? sql.getSQLState() : null;
         Throwable root = ErrorMessages.rootCause(cause);
-        String reason = root instanceof ConnectException ? "connection refused" : ErrorMessages.of(root);
         if (state == null) {
-            state = root instanceof TimeoutException || root instanceof IOException ? CONNECTION_FAILURE : "";
+            state = root instanceof IOException ? CONNECTION_FAILURE : "";
         }
-        return new DatabaseException(state, "PostgreSQL at " + address + ": " + reason, cause);
+        return new DatabaseException(state, "PostgreSQL at " + address + ": " + reason(root), cause, isBeforeWork);
+    }
+
+    private static String reason(Throwable root) {
+        ServerErrorMessage ofServer = root instanceof PSQLException sql ? sql.getServerErrorMessage() : null;
+        if (ofServer != null) {
+            return String.valueOf(ofServer.getMessage());
+        }
+        if (root instanceof EOFException) {
+            return "the connection was closed";
+        }
+        return root instanceof ConnectException ? "connection refused" : ErrorMessages.of(root);
     }
 
     /** The failures of all hosts as one. */
@@ -84,8 +101,8 @@ public final class DatabaseException extends InlayException implements Permanent
     }
 
     /** What the driver would report for a write to a read-only server. */
-    static R2dbcException readOnly() {
-        return new R2dbcTransientResourceException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
+    static SQLException readOnly() {
+        return new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
     }
 
     /** Whether the server is unreachable, is starting or stopping, or is read-only, as during a failover. */
@@ -93,9 +110,9 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.startsWith("08") || code.startsWith("57P") || has(PostgresProbes.READ_ONLY);
     }
 
-    /** Whether the work has certainly not begun: there was no connection, or the server is read-only. */
+    /** Whether the work has certainly not begun: there was no connection, the server is read-only, or a lock was not granted. */
     boolean isBeforeWork() {
-        return isOfConnecting || has(PostgresProbes.READ_ONLY);
+        return isOfConnecting || has(PostgresProbes.READ_ONLY) || has(LOCK_TIMEOUT);
     }
 
     /** Whether the statement was rolled back because of a concurrent transaction, and can be repeated. */

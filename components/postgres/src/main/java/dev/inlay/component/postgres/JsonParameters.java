@@ -42,6 +42,10 @@ final class JsonParameters {
         return values.size();
     }
 
+    long bytes() {
+        return values.stream().mapToLong(value -> value.length).sum();
+    }
+
     /** Whether the text of a value depends on its type: a JSON array may be meant for an array or for {@code json}. */
     boolean needTypes() {
         return values.stream().anyMatch(value -> value[0] == '[');

@@ -3,8 +3,9 @@ package dev.inlay.component.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.codec.JsonText;
-import io.r2dbc.spi.Row;
 import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -19,6 +20,7 @@ import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.postgresql.jdbc.PgResultSet;
 
 /** Converts rows to the JSON that Dapr makes of them. A value of another type, or one that JSON lacks, becomes a string with its text. */
 final class JsonValues {
@@ -64,25 +66,27 @@ final class JsonValues {
     private JsonValues() {}
 
     /** An array with the values of the columns. */
-    static byte[] of(Row row) {
+    static byte[] of(ResultSet row) throws SQLException {
+        PgResultSet result = row.unwrap(PgResultSet.class);
         StringJoiner json = new StringJoiner(",", "[", "]");
-        for (int i = 0; i < row.getMetadata().getColumnMetadatas().size(); i++) {
-            TextCodec.Text value = row.get(i, TextCodec.Text.class);
-            json.add(value == null ? "null" : of(value));
+        for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+            // Statements that are not prepared on the server have results in PostgreSQL's text format.
+            String text = result.getString(column);
+            json.add(text == null ? "null" : of(result.getColumnOID(column), text));
         }
         return json.toString().getBytes(UTF_8);
     }
 
-    private static String of(TextCodec.Text value) {
+    private static String of(int oid, String text) {
         for (Type type : TYPES) {
-            if (type.oid() == value.type()) {
-                return type.toJson().apply(value.text());
+            if (type.oid() == oid) {
+                return type.toJson().apply(text);
             }
-            if (type.arrayOid() == value.type()) {
-                return array(value.text(), type);
+            if (type.arrayOid() == oid) {
+                return array(text, type);
             }
         }
-        return string(value.text());
+        return string(text);
     }
 
     /** Several dimensions become one, as in Dapr. Bounds may precede the first brace. */

@@ -2,13 +2,12 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
-import dev.inlay.component.postgres.ByteArraysCodec.ByteArrays;
 import dev.inlay.component.postgres.Run.Entry;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.deadletter.Pages;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.Row;
 import dev.inlay.pubsub.BrokerMessage;
-import io.r2dbc.spi.Readable;
-import io.r2dbc.spi.Statement;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -53,21 +52,19 @@ final class MessageTable {
 
     /** Creates a consumer group if it does not exist, and returns its number. */
     Mono<Integer> group(String topic, String name) {
-        return database.query(
-                        sql.group(),
-                        statement -> statement.bind(0, topic).bind(1, name),
-                        row -> get(row, 0, Integer.class))
-                .map(rows -> rows.get(0));
+        return database.queryFirst(sql.group(), row -> row.require(0, Integer.class), topic, name);
     }
 
     /** Stores messages for all groups of their topics, and notifies the members. */
     Mono<Void> insert(List<NewMessage> messages) {
-        return database.execute(sql.insert(), statement -> statement
-                .bind(0, column(messages, NewMessage::topic, String[]::new))
-                .bind(1, column(messages, NewMessage::lane, Integer[]::new))
-                .bind(2, column(messages, NewMessage::timeToLive, Double[]::new))
-                .bind(3, column(messages, NewMessage::metadata, String[]::new))
-                .bind(4, new ByteArrays(messages.stream().map(NewMessage::data).toList())));
+        return database.update(
+                        sql.insert(),
+                        column(messages, NewMessage::topic, String[]::new),
+                        column(messages, NewMessage::lane, Integer[]::new),
+                        column(messages, NewMessage::timeToLive, Double[]::new),
+                        column(messages, NewMessage::metadata, String[]::new),
+                        column(messages, NewMessage::data, byte[][]::new))
+                .then();
     }
 
     /**
@@ -78,23 +75,23 @@ final class MessageTable {
     Mono<Collection<Run>> take(int group, String topic, int limit, int messages, long bytes) {
         return database.query(
                         sql.take(),
-                        statement -> statement
-                                .bind(0, group)
-                                .bind(1, limit)
-                                .bind(2, seconds(lease))
-                                .bind(3, ThreadLocalRandom.current().nextInt())
-                                .bind(4, messages)
-                                .bind(5, bytes),
-                        row -> new TakenRow(get(row, 0, Long.class), get(row, 2, Integer.class), entry(topic, row)))
+                        row -> new TakenRow(
+                                row.require(0, Long.class), row.require(2, Integer.class), entry(topic, row)),
+                        group,
+                        limit,
+                        seconds(lease),
+                        ThreadLocalRandom.current().nextInt(),
+                        messages,
+                        bytes)
                 // Two members want the same lane at the same time. This happens only if its messages were committed in
                 // another order.
                 .retryWhen(Retry.max(MAX_COLLISIONS).filter(MessageTable::isCollision))
                 .map(rows -> runs(group, rows));
     }
 
-    private Entry entry(String topic, Readable row) {
+    private Entry entry(String topic, Row row) {
         BrokerMessage message = message(topic, row, 4);
-        return new Entry(get(row, 1, Long.class), get(row, 3, Boolean.class), message, digest(message.data()));
+        return new Entry(row.require(1, Long.class), row.require(3, Boolean.class), message, digest(message.data()));
     }
 
     private static long digest(byte[] data) {
@@ -123,56 +120,52 @@ final class MessageTable {
 
     /** Deletes what is done, and lets the messages after it be taken. */
     Mono<Void> settle(List<Settlement> settlements) {
-        List<Row> done = settlements.stream()
-                .flatMap(each -> IntStream.range(0, each.done()).mapToObj(index -> Row.of(each, index)))
+        List<Settled> done = settlements.stream()
+                .flatMap(each -> IntStream.range(0, each.done()).mapToObj(index -> Settled.of(each, index)))
                 .toList();
-        List<Row> later = settlements.stream()
+        List<Settled> later = settlements.stream()
                 .filter(each -> each.nextAfter() != null)
-                .map(each -> Row.of(each, each.done()))
+                .map(each -> Settled.of(each, each.done()))
                 .toList();
-        Mono<Void> delete = done.isEmpty() ? Mono.empty() : database.execute(sql.delete(), row -> bind(row, done));
-        Mono<Void> postpone = later.isEmpty()
-                ? Mono.empty()
-                : database.execute(
-                        sql.postpone(), row -> bind(row, later).bind(4, column(later, Row::pause, Double[]::new)));
+        Mono<Void> delete = change(sql.delete(), done);
+        Mono<Void> postpone = change(sql.postpone(), later);
         // After a collision they can be taken earlier, or when their leases end.
         return delete.then(postpone.onErrorResume(MessageTable::isCollision, error -> Mono.empty()));
     }
 
     /** A message, which is only changed if its number of attempts is still the same. */
-    private record Row(int group, long id, int attempts, long digest, double pause) {
+    private record Settled(int group, long id, int attempts, long digest, double pause) {
 
-        static Row of(Settlement settlement, int index) {
+        static Settled of(Settlement settlement, int index) {
             Run run = settlement.run();
             Duration pause = settlement.nextAfter();
             Entry entry = run.entries().get(index);
-            return new Row(
+            return new Settled(
                     run.group(), entry.id(), run.attempt(index), entry.digest(), pause == null ? 0 : seconds(pause));
         }
     }
 
-    private static Statement bind(Statement statement, List<Row> rows) {
-        return statement
-                .bind(0, column(rows, Row::group, Integer[]::new))
-                .bind(1, column(rows, Row::id, Long[]::new))
-                .bind(2, column(rows, Row::attempts, Integer[]::new))
-                .bind(3, column(rows, Row::digest, Long[]::new));
+    /** Only one of the statements needs the last parameter. */
+    private Mono<Void> change(String statement, List<Settled> rows) {
+        return rows.isEmpty()
+                ? Mono.empty()
+                : database.update(
+                                statement,
+                                column(rows, Settled::group, Integer[]::new),
+                                column(rows, Settled::id, Long[]::new),
+                                column(rows, Settled::attempts, Integer[]::new),
+                                column(rows, Settled::digest, Long[]::new),
+                                column(rows, Settled::pause, Double[]::new))
+                        .then();
     }
 
     Mono<Long> count(String topic, String group) {
-        return database.query(
-                        sql.count(),
-                        statement -> statement.bind(0, topic).bind(1, group),
-                        row -> get(row, 0, Long.class))
-                .map(rows -> rows.get(0));
+        return database.queryFirst(sql.count(), row -> row.require(0, Long.class), topic, group);
     }
 
     Mono<Usage> usage(String topic, String group) {
-        return database.query(
-                        sql.usage(),
-                        statement -> statement.bind(0, topic).bind(1, group),
-                        row -> new Usage(get(row, 0, Long.class), get(row, 1, Long.class)))
-                .map(rows -> rows.get(0));
+        return database.queryFirst(
+                sql.usage(), row -> new Usage(row.require(0, Long.class), row.require(1, Long.class)), topic, group);
     }
 
     Flux<BrokerMessage> peek(String topic, String group, int limit) {
@@ -180,12 +173,11 @@ final class MessageTable {
                         limit,
                         (@Nullable WaitingRow last) -> database.query(
                                 sql.peek(),
-                                statement -> statement
-                                        .bind(0, topic)
-                                        .bind(1, group)
-                                        .bind(2, limit)
-                                        .bind(3, last == null ? 0L : last.id()),
-                                row -> new WaitingRow(get(row, 0, Long.class), message(topic, row, 1))))
+                                row -> new WaitingRow(row.require(0, Long.class), message(topic, row, 1)),
+                                topic,
+                                group,
+                                limit,
+                                last == null ? 0L : last.id()))
                 .map(WaitingRow::message);
     }
 
@@ -193,13 +185,13 @@ final class MessageTable {
 
     /** Deletes messages whose time to live has passed. */
     Mono<Void> expire() {
-        return database.execute(sql.expire(), statement -> statement);
+        return database.update(sql.expire()).then();
     }
 
-    private BrokerMessage message(String topic, Readable row, int column) {
-        byte[] metadata = get(row, column, String.class).getBytes(StandardCharsets.UTF_8);
+    private BrokerMessage message(String topic, Row row, int column) {
+        byte[] metadata = row.require(column, String.class).getBytes(StandardCharsets.UTF_8);
         Map<String, String> decoded = json.decode(metadata, METADATA);
-        return new BrokerMessage(topic, get(row, column + 1, byte[].class), Objects.requireNonNull(decoded));
+        return new BrokerMessage(topic, row.require(column + 1, byte[].class), Objects.requireNonNull(decoded));
     }
 
     private static double seconds(Duration duration) {
@@ -209,9 +201,5 @@ final class MessageTable {
     private static <T, V extends @Nullable Object> V[] column(
             List<T> items, Function<T, V> value, IntFunction<V[]> array) {
         return items.stream().map(value).toArray(array);
-    }
-
-    private static <T> T get(Readable row, int column, Class<T> type) {
-        return Objects.requireNonNull(row.get(column, type));
     }
 }

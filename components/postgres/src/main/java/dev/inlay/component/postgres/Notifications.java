@@ -34,7 +34,7 @@ final class Notifications {
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    private final Database database;
+    private final Server server;
     private final @Nullable String configured;
     private final TimeSource time;
 
@@ -42,8 +42,8 @@ final class Notifications {
     private final Map<String, Listener> listeners = new HashMap<>();
 
     /** @param configured the channel of the manifest, which takes precedence over that of a request */
-    Notifications(Database database, @Nullable String configured, TimeSource time) {
-        this.database = database;
+    Notifications(Server server, @Nullable String configured, TimeSource time) {
+        this.server = server;
         this.configured = configured;
         this.time = time;
     }
@@ -137,12 +137,12 @@ final class Notifications {
                     .filter(tick -> isListening)
                     .map(tick -> "")
                     .repeat();
-            connection.update(database.listen('"' + channel + '"', () -> notified(""))
+            connection.update(server.listen('"' + channel + '"', () -> notified(""))
                     .concatWith(Mono.error(() -> new IOException("the connection was lost")))
                     .mergeWith(comparisons)
                     .subscribe(
                             this::notified,
-                            error -> end(watcher -> watcher.error(DatabaseException.of(database.address(), error)))));
+                            error -> end(watcher -> watcher.error(DatabaseException.of(server.address(), error)))));
         }
 
         private void notified(String payload) {

@@ -4,19 +4,22 @@ import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.codec.JsonText;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.memory.MemoryLimitException;
+import dev.inlay.internal.memory.BulkLimits;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
-import io.r2dbc.spi.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -27,20 +30,22 @@ final class PostgresBinding implements OutputBinding {
     private static final List<String> OF_REQUEST = List.of("0A", "21", "22", "23", "2B", "3F", "42", "44", "P0");
 
     private static final String OF_LOGIN = "28";
+    /** The driver has no other use for this SQLSTATE. */
+    private static final String BUFFER_EXCEEDED = "08S01";
 
-    private final Database database;
+    private final Server server;
     private final long maxResultBytes;
     private final TimeSource time;
 
-    PostgresBinding(Database database, long maxResultBytes, TimeSource time) {
-        this.database = database;
+    PostgresBinding(Server server, long maxResultBytes, TimeSource time) {
+        this.server = server;
         this.maxResultBytes = maxResultBytes;
         this.time = time;
     }
 
     @Override
     public Mono<Void> init() {
-        return database.ping()
+        return server.ping()
                 .onErrorMap(
                         error -> error instanceof DatabaseException failure && failure.isOfClass(OF_LOGIN),
                         error -> new InvalidComponentException(ErrorMessages.of(error)));
@@ -55,42 +60,62 @@ final class PostgresBinding implements OutputBinding {
     public Mono<BindingResponse> invoke(BindingRequest request) {
         return Mono.defer(() -> {
             if (request.operation().equals("close")) {
-                database.closeConnections();
-                return Mono.empty();
+                return server.unchanged().pool().evictAll().then(Mono.empty());
             }
             BindingStatement statement = BindingStatement.of(request.metadata());
             Instant start = time.now();
             Mono<BindingResponse> result = request.operation().equals("query")
-                    ? once(connection -> statement.query(connection, maxResultBytes))
-                            .map(rows -> new BindingResponse(rows, Map.of()))
-                    : once(statement::exec)
+                    ? query(statement).map(rows -> new BindingResponse(rows, Map.of()))
+                    : once(statement, row -> {})
                             .map(rows -> new BindingResponse(new byte[0], Map.of("rows-affected", rows.toString())));
             return result.map(response -> described(response, request.operation(), statement.sql(), start));
         });
     }
 
+    /** The rows as a JSON array of arrays. Reading stops at the limit. */
+    private Mono<byte[]> query(BindingStatement statement) {
+        AtomicLong size = new AtomicLong(1);
+        return RowStream.<byte[], List<byte[]>>collect(
+                        rows -> once(statement, row -> {
+                            if (size.addAndGet(row.length + 1L) > maxResultBytes) {
+                                throw tooLarge();
+                            }
+                            rows.accept(row);
+                        }),
+                        rows -> BulkLimits.collect(rows, row -> row.length))
+                .map(JsonText::list);
+    }
+
+    private BindingException tooLarge() {
+        return BindingException.invalidRequest("the result has more than " + maxResultBytes
+                + " bytes, or does not fit in memory (cure: a LIMIT, or a higher maxResultBytes)");
+    }
+
     /** The database repeats work that a read-only server has refused, but a script may have committed a part before. */
-    private <T> Mono<T> once(Function<Connection, Mono<T>> work) {
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        return database.inUnchangedSession(connection -> {
-                    Throwable earlier = failure.get();
-                    return earlier != null
-                            ? Mono.<T>error(earlier)
-                            : withReset(work.apply(connection), connection).doOnError(failure::set);
+    private Mono<Long> once(BindingStatement statement, Consumer<byte[]> rows) {
+        AtomicReference<@Nullable SQLException> failure = new AtomicReference<>();
+        Work<Long> work = session -> statement.execute(session, rows);
+        return server.unchanged()
+                .run(statement.size(), session -> {
+                    SQLException earlier = failure.get();
+                    if (earlier != null) {
+                        throw earlier;
+                    }
+                    try {
+                        return server.isPooled()
+                                ? SessionReset.behindPooler(session, server.transactionSettings(), work)
+                                : SessionReset.after(session, work);
+                    } catch (SQLException e) {
+                        failure.set(e);
+                        throw e;
+                    }
                 })
-                .onErrorMap(DatabaseException.class, PostgresBinding::reported);
+                .onErrorMap(DatabaseException.class, this::reported);
     }
 
-    private <T> Mono<T> withReset(Mono<T> work, Connection connection) {
-        return database.isPooled()
-                ? SessionReset.behindPooler(work, connection, database.transactionSettings())
-                : SessionReset.after(work, connection);
-    }
-
-    private static Throwable reported(DatabaseException failure) {
-        Throwable cause = failure.getCause();
-        if (cause instanceof BindingException || cause instanceof MemoryLimitException) {
-            return cause;
+    private Throwable reported(DatabaseException failure) {
+        if (failure.has(BUFFER_EXCEEDED)) {
+            return tooLarge();
         }
         return OF_REQUEST.stream().anyMatch(failure::isOfClass)
                 ? BindingException.invalidRequest("error executing query: " + failure.getMessage())
@@ -110,16 +135,16 @@ final class PostgresBinding implements OutputBinding {
 
     @Override
     public Mono<Void> ping() {
-        return database.ping();
+        return server.ping();
     }
 
     @Override
     public String address() {
-        return database.address();
+        return server.address();
     }
 
     @Override
     public Mono<Void> close() {
-        return database.close();
+        return server.close();
     }
 }

@@ -6,9 +6,7 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates {@code bindings.postgresql}: an output binding that executes SQL. */
@@ -37,11 +35,10 @@ public final class PostgresBindingFactory implements ComponentFactory {
             throw new InvalidComponentException(
                     "metadata field 'maxResultBytes' is " + maxResultBytes + " (expected: a positive number)");
         }
-        Map<String, String> settings =
-                new HashMap<>(PostgresMetadata.of(metadata).settings());
-        // The reset of a session removes its prepared statements, and callers can send any number of different ones.
-        settings.put("statement_cache_capacity", "0");
-        Database database = new PostgresMetadata(settings, metadata).database(Map.of(), context.time());
-        return new PostgresBinding(database, maxResultBytes, context.time());
+        // A script's results are read as a whole. As text, a value can be longer than in JSON.
+        long maxBuffer =
+                Math.min(2L * maxResultBytes + (4 << 20), Runtime.getRuntime().maxMemory() / 6);
+        Server server = PostgresMetadata.of(metadata).exclusiveServer(maxBuffer, context.time());
+        return new PostgresBinding(server, maxResultBytes, context.time());
     }
 }

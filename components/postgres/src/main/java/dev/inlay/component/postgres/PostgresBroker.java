@@ -10,6 +10,7 @@ import dev.inlay.pubsub.Subscription;
 import dev.inlay.time.Sessions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,9 +42,20 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
     private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(1);
 
-    private final Database database;
+    /**
+     * The tables are empty most of the time, and then full: statistics say nothing about them, and the right plan always uses the
+     * indexes.
+     */
+    private static final Map<String, String> PLANS = Map.of(
+            "enable_seqscan", "off",
+            "enable_bitmapscan", "off",
+            "enable_hashjoin", "off",
+            "enable_mergejoin", "off",
+            "enable_sort", "off",
+            "jit", "off");
+
+    private final Server server;
     private final Schema schema;
-    private final String user;
     private final MessageTable table;
     private final JsonCodec json;
     private final String ownGroup;
@@ -57,12 +69,10 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     private final Disposable.Swap background = Disposables.swap();
 
     /** @param ownGroup the group of subscriptions that name none */
-    PostgresBroker(
-            Database database, Schema schema, String user, JsonCodec json, String ownGroup, GroupReader.Timing timing) {
-        this.database = database;
+    PostgresBroker(Server server, Schema schema, JsonCodec json, String ownGroup, GroupReader.Timing timing) {
+        this.server = server;
         this.schema = schema;
-        this.user = user;
-        this.table = new MessageTable(database, MessageStatements.of(schema), json, timing.lease());
+        this.table = new MessageTable(server.database(PLANS), MessageStatements.of(schema), json, timing.lease());
         this.json = json;
         this.ownGroup = ownGroup;
         this.timing = timing;
@@ -77,7 +87,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public String address() {
-        return database.address();
+        return server.address();
     }
 
     @Override
@@ -87,7 +97,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> init() {
-        return MigrationSession.migrate(database, schema, user)
+        return server.migrate(schema.format(), List.of(), schema.tables())
                 .then(Mono.fromRunnable(() -> background.update(Disposables.composite(
                         Sessions.keepOpen(listen(), FIRST_RECONNECT, MAX_RECONNECT, timing.time())
                                 .subscribe(),
@@ -104,7 +114,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     /** Wakes the readers of the groups in each notification; all of them when one can have been lost. */
     private Mono<Void> listen() {
-        return database.listen(schema.channel(), () -> readers.forEach(GroupReader::fetch))
+        return server.listen(schema.channel(), () -> readers.forEach(GroupReader::fetch))
                 .doOnNext(this::notified)
                 .then()
                 .doOnTerminate(() -> readers.forEach(GroupReader::fetch));
@@ -202,7 +212,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> ping() {
-        return database.ping();
+        return server.ping();
     }
 
     @Override
@@ -214,7 +224,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
             return settlements
                     .flush()
                     .timeout(CLOSE_LIMIT, Mono.empty(), timing.time().scheduler())
-                    .then(database.close());
+                    .then(server.close());
         });
     }
 }

@@ -7,25 +7,12 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.MetadataField;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates {@code pubsub.postgresql}: publish/subscribe for teams that have PostgreSQL and no broker. Dapr has no such type. */
 public final class PostgresBrokerFactory implements ComponentFactory {
 
     private static final int CONCURRENCY = 10;
-
-    /**
-     * The tables are empty most of the time, and then full: statistics say nothing about them, and the right plan always uses the
-     * indexes.
-     */
-    private static final Map<String, String> PLANS = Map.of(
-            "enable_seqscan", "off",
-            "enable_bitmapscan", "off",
-            "enable_hashjoin", "off",
-            "enable_mergejoin", "off",
-            "enable_sort", "off",
-            "jit", "off");
 
     @Override
     public String type() {
@@ -49,19 +36,17 @@ public final class PostgresBrokerFactory implements ComponentFactory {
     public Component create(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
         String prefix = TablePrefix.of(metadata);
-        PostgresMetadata connection = PostgresMetadata.of(metadata);
-        Database database = connection.database(PLANS, context.time());
         String group = metadata.find("consumerID");
+        GroupReader.Timing timing = new GroupReader.Timing(
+                metadata.number("concurrency", CONCURRENCY),
+                metadata.duration("processingTimeout", Duration.ofSeconds(15)),
+                metadata.duration("redeliverInterval", Duration.ofSeconds(60)),
+                context.time());
         return new PostgresBroker(
-                database,
+                PostgresMetadata.of(metadata).sharedServer(context),
                 Schema.withPrefix(prefix),
-                connection.user(),
                 context.json(),
                 group == null ? context.app().appId() : group,
-                new GroupReader.Timing(
-                        metadata.number("concurrency", CONCURRENCY),
-                        metadata.duration("processingTimeout", Duration.ofSeconds(15)),
-                        metadata.duration("redeliverInterval", Duration.ofSeconds(60)),
-                        context.time()));
+                timing);
     }
 }

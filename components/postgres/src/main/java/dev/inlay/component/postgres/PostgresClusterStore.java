@@ -1,20 +1,23 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
+import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
-import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Flux;
+import dev.inlay.time.TimeSource;
 
 /**
  * The members of a cluster as rows. Each operation is one statement. One that changes the list locks its members first and the row of the
@@ -68,21 +71,27 @@ final class PostgresClusterStore implements ClusterStore {
     private static final String REPLACE_DOCUMENT =
             "update %1$sdocuments set content = $2 where name = $1 and content = $3";
 
+    /** An instance that is paused or cut off in a transaction would keep its rows locked, and with them those who take over its work. */
+    private static final Map<String, String> SETTINGS = Map.of("idle_in_transaction_session_timeout", "3s");
+
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Server server;
     private final Database database;
-    private final Database jobs;
+    /** Only renews leases, which so never wait behind other work. */
+    private final Database renewals;
+
     private final Queue<SqlJobStore> stores = new ConcurrentLinkedQueue<>();
     private final String prefix;
-    private final String user;
+    private final TimeSource time;
 
-    /**
-     * @param jobs other connections to the same database, so that no lease waits for the scheduler
-     * @param prefix what the names of the tables begin with
-     */
-    PostgresClusterStore(Database database, Database jobs, String prefix, String user) {
-        this.database = database;
-        this.jobs = jobs;
+    /** @param prefix what the names of the tables begin with */
+    PostgresClusterStore(Server server, String prefix, TimeSource time) {
+        this.server = server;
+        this.database = server.database(SETTINGS);
+        this.renewals = server.reserve(SETTINGS);
         this.prefix = prefix;
-        this.user = user;
+        this.time = time;
     }
 
     /** Add steps at the end, and never change one that was released. */
@@ -105,10 +114,11 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> init() {
-        String grant = sql("grant select, insert, update, delete on %1$sversion, %1$smembers, %1$slist, %1$sdocuments,"
-                        + " %1$sjobs, %1$sscheduler_replicas")
-                + " to \"" + user + "\"";
-        return MigrationSession.migrate(database, format(prefix), List.of(), grant);
+        String tables = sql("%1$sversion, %1$smembers, %1$slist, %1$sdocuments, %1$sjobs, %1$sscheduler_replicas");
+        // Opens the connection for renewals while the server has one.
+        return server.migrate(format(prefix), List.of(), tables)
+                .then(renewals.read(PostgresConnector::checkWritable))
+                .then();
     }
 
     private String sql(String template) {
@@ -117,88 +127,71 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Boolean> put(String id, String description, Duration lease) {
-        return database.query(
-                        sql(PUT),
-                        statement -> statement.bind(0, id).bind(1, description).bind(2, lease.toMillis()),
-                        row -> column(row, 0, Boolean.class))
-                .map(rows -> rows.get(0));
+        return database.queryFirst(sql(PUT), row -> row.require(0, Boolean.class), id, description, lease.toMillis());
     }
 
     @Override
     public Mono<Renewal> renew(String id, Duration lease, Acknowledgement acknowledgement) {
-        return database.query(
-                        sql(RENEW),
-                        statement -> statement
-                                .bind(0, id)
-                                .bind(1, lease.toMillis())
-                                .bind(2, acknowledgement.version())
-                                .bind(3, acknowledgement.draining()),
-                        row -> new Renewal(column(row, 0, Long.class), column(row, 1, Boolean.class)))
-                .flatMap(rows -> Mono.justOrEmpty(rows.stream().findFirst()));
+        return renewals.queryFirst(
+                sql(RENEW),
+                row -> new Renewal(row.require(0, Long.class), row.require(1, Boolean.class)),
+                id,
+                lease.toMillis(),
+                acknowledgement.version(),
+                acknowledgement.draining());
     }
 
     @Override
     public Mono<Void> remove(String id) {
-        return database.execute(sql(REMOVE), statement -> statement.bind(0, id));
+        return database.update(sql(REMOVE), id).then();
     }
 
     @Override
     public Mono<Void> evictExpired() {
-        return database.execute(sql(EVICT), statement -> statement);
+        return database.update(sql(EVICT)).then();
     }
 
     @Override
     public Mono<Snapshot> list() {
         record Line(long version, Optional<Row> member) {}
-        return database.query(
-                        sql(LIST), statement -> statement, row -> new Line(column(row, 0, Long.class), member(row)))
+        return database.read(
+                        session -> session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row))))
                 .map(lines -> new Snapshot(
                         lines.get(0).version(),
                         lines.stream().flatMap(line -> line.member().stream()).toList()));
     }
 
-    private static Optional<Row> member(Readable row) {
+    private static Optional<Row> member(dev.inlay.internal.sql.Row row) {
         return Optional.ofNullable(row.get(1, String.class))
                 .map(id -> new Row(
                         id,
-                        column(row, 2, String.class),
-                        new Acknowledgement(column(row, 3, Long.class), column(row, 4, String.class))));
-    }
-
-    private static <T> T column(Readable row, int index, Class<T> type) {
-        return Objects.requireNonNull(row.get(index, type));
+                        row.require(2, String.class),
+                        new Acknowledgement(row.require(3, Long.class), row.require(4, String.class))));
     }
 
     @Override
     public Mono<String> document(String name) {
-        return database.query(sql(DOCUMENT), statement -> statement.bind(0, name), row -> column(row, 0, String.class))
-                .flatMap(rows -> Mono.justOrEmpty(rows.stream().findFirst()));
+        return database.queryFirst(sql(DOCUMENT), row -> row.require(0, String.class), name);
     }
 
     @Override
     public Mono<String> replaceDocument(String name, String expected, String next) {
-        Mono<Void> write = expected.isEmpty()
-                ? database.execute(
-                        sql(CREATE_DOCUMENT),
-                        statement -> statement.bind(0, name).bind(1, next))
-                : database.execute(
-                        sql(REPLACE_DOCUMENT),
-                        statement -> statement.bind(0, name).bind(1, next).bind(2, expected));
+        Mono<Long> write = expected.isEmpty()
+                ? database.update(sql(CREATE_DOCUMENT), name, next)
+                : database.update(sql(REPLACE_DOCUMENT), name, next, expected);
         return write.then(document(name)).defaultIfEmpty("");
     }
 
     @Override
     public JobStore jobs(String namespace, String appId) {
-        BlockingJobStatements.Names names = BlockingJobStatements.Names.of(prefix, namespace, appId);
-        BlockingJobSession reads = new BlockingJobSession(jobs, names);
-        SqlJobStore store = new SqlJobStore(true, new BlockingJobSession(jobs, names), reads, reads);
+        SqlJobStore store = new SqlJobStore(JobScope.ofApplication(prefix, namespace, appId), database, renewals);
         stores.add(store);
         return store;
     }
 
     @Override
     public Mono<Void> ping() {
-        return database.ping();
+        return server.ping();
     }
 
     @Override
@@ -208,11 +201,10 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(() -> {
-                    for (SqlJobStore store = stores.poll(); store != null; store = stores.poll()) {
-                        store.close();
-                    }
-                })
-                .then(Mono.when(database.close(), jobs.close()));
+        return Flux.fromIterable(stores)
+                .flatMap(SqlJobStore::drain, Integer.MAX_VALUE)
+                .then()
+                .timeout(DRAIN_TIMEOUT, Mono.empty(), time.scheduler())
+                .then(Mono.when(server.close(), renewals.pool().close()));
     }
 }

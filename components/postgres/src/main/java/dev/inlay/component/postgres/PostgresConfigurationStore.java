@@ -5,12 +5,13 @@ import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.configuration.internal.Items;
 import dev.inlay.error.ErrorMessages;
-import io.r2dbc.spi.Readable;
-import io.r2dbc.spi.Statement;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.Row;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -31,13 +32,15 @@ final class PostgresConfigurationStore implements ConfigurationStore {
 
     private static final Set<String> LOGIN_REFUSED = Set.of("28000", "28P01");
 
+    private final Server server;
     private final Database database;
     private final String table;
     private final Notifications notifications;
 
     /** @param table quoted */
-    PostgresConfigurationStore(Database database, String table, Notifications notifications) {
-        this.database = database;
+    PostgresConfigurationStore(Server server, String table, Notifications notifications) {
+        this.server = server;
+        this.database = server.database(Map.of());
         this.table = table;
         this.notifications = notifications;
     }
@@ -60,20 +63,25 @@ final class PostgresConfigurationStore implements ConfigurationStore {
 
     @Override
     public Mono<Map<String, ConfigurationItem>> get(Set<String> keys, Map<String, String> metadata) {
-        return database.inConnection(connection -> {
-            Statement select = keys.isEmpty()
-                    ? connection.createStatement(SELECT.formatted(table, ""))
-                    : connection
-                            .createStatement(SELECT.formatted(table, "where key = any($1)"))
-                            .bind(0, keys.toArray(String[]::new));
-            return Flux.from(select.execute())
-                    .concatMap(result -> result.map(PostgresConfigurationStore::item))
-                    .collect(Items::new, (items, item) -> items.put(item.getKey(), item.getValue()))
-                    .map(Items::asMap);
+        // In a transaction, so that the limit of the items ends the reading.
+        return database.transaction(0, session -> {
+            Items items = new Items();
+            ToLongFunction<Row> collect = row -> {
+                Map.Entry<String, ConfigurationItem> item = item(row);
+                items.put(item.getKey(), item.getValue());
+                return item.getValue().value().length();
+            };
+            if (keys.isEmpty()) {
+                session.scan(SELECT.formatted(table, ""), collect);
+            } else {
+                session.scan(
+                        SELECT.formatted(table, "where key = any(?)"), collect, (Object) keys.toArray(String[]::new));
+            }
+            return items.asMap();
         });
     }
 
-    private static Map.Entry<String, ConfigurationItem> item(Readable row) {
+    private static Map.Entry<String, ConfigurationItem> item(Row row) {
         Map<String, String> metadata = new HashMap<>();
         for (String[] entry : Objects.requireNonNullElse(row.get(3, String[][].class), new String[0][])) {
             metadata.put(entry[0], entry[1]);
@@ -81,7 +89,7 @@ final class PostgresConfigurationStore implements ConfigurationStore {
         return Map.entry(text(row, 0), new ConfigurationItem(text(row, 1), text(row, 2), metadata));
     }
 
-    private static String text(Readable row, int column) {
+    private static String text(Row row, int column) {
         return Objects.requireNonNullElse(row.get(column, String.class), "");
     }
 
@@ -92,7 +100,7 @@ final class PostgresConfigurationStore implements ConfigurationStore {
 
     @Override
     public Mono<Void> ping() {
-        return database.ping();
+        return server.ping();
     }
 
     @Override
@@ -102,6 +110,6 @@ final class PostgresConfigurationStore implements ConfigurationStore {
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(notifications::close).then(database.close());
+        return Mono.fromRunnable(notifications::close).then(server.close());
     }
 }

@@ -6,7 +6,6 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import dev.inlay.configuration.ConfigurationStore;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates {@code configuration.postgresql}: items in a table of the user, as Dapr has them. */
@@ -46,10 +45,8 @@ public final class PostgresConfigurationStoreFactory implements ComponentFactory
             throw new InvalidComponentException(
                     "metadata field 'notifyChannel' is '" + channel + "' " + Notifications.EXPECTED);
         }
-        Database database = PostgresMetadata.of(context.metadata()).database(Map.of(), context.time());
+        Server server = PostgresMetadata.of(context.metadata()).sharedServer(context);
         return new PostgresConfigurationStore(
-                database,
-                '"' + table.replace(".", "\".\"") + '"',
-                new Notifications(database, channel, context.time()));
+                server, '"' + table.replace(".", "\".\"") + '"', new Notifications(server, channel, context.time()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.lock.LockStore;
@@ -7,7 +8,7 @@ import dev.inlay.lock.UnlockStatus;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -56,19 +57,19 @@ final class PostgresLockStore implements LockStore {
               where greatest(expires_at, to_timestamp(token / 1000000)) < now() - interval '10 minutes'
               limit 100000 for update skip locked)""";
 
+    private final Server server;
     private final Database database;
     private final String table;
-    private final String user;
     private final TimeSource time;
     private final String acquire;
     private final String renew;
     private final String release;
     private final Disposable.Swap cleanup = Disposables.swap();
 
-    PostgresLockStore(Database database, String table, String user, TimeSource time) {
-        this.database = database;
+    PostgresLockStore(Server server, String table, TimeSource time) {
+        this.server = server;
+        this.database = server.database(Map.of());
         this.table = table;
-        this.user = user;
         this.time = time;
         this.acquire = ACQUIRE.formatted(table);
         this.renew = RENEW.formatted(table);
@@ -92,10 +93,8 @@ final class PostgresLockStore implements LockStore {
 
     @Override
     public Mono<Void> init() {
-        String version = table + "_version";
-        String grant = "grant select, insert, update, delete on " + version + ", " + table + " to \"" + user + "\"";
-        Mono<Void> cleanUp = database.execute(CLEAN_UP.formatted(table), statement -> statement);
-        return MigrationSession.migrate(database, format(table), List.of(), grant)
+        Mono<Void> cleanUp = database.update(CLEAN_UP.formatted(table)).then();
+        return server.migrate(format(table), List.of(), table + "_version, " + table)
                 .doOnSuccess(done -> cleanup.update(Mono.delay(CLEANUP_INTERVAL, time.scheduler())
                         .then(cleanUp.onErrorComplete())
                         .repeat()
@@ -114,25 +113,17 @@ final class PostgresLockStore implements LockStore {
 
     /** Empty if the statement has changed no row. */
     private Mono<Long> token(String sql, String key, String owner, Duration expiry) {
-        return database.query(
-                        sql,
-                        statement -> statement.bind(0, key).bind(1, owner).bind(2, expiry.toMillis()),
-                        row -> Objects.requireNonNull(row.get(0, Long.class)))
-                .flatMap(rows -> Mono.justOrEmpty(rows.stream().findFirst()));
+        return database.queryFirst(sql, row -> row.require(0, Long.class), key, owner, expiry.toMillis());
     }
 
     @Override
     public Mono<UnlockStatus> unlock(String key, String owner) {
-        return database.query(
-                        release,
-                        statement -> statement.bind(0, key).bind(1, owner),
-                        row -> UnlockStatus.valueOf(Objects.requireNonNull(row.get(0, String.class))))
-                .map(rows -> rows.get(0));
+        return database.queryFirst(release, row -> UnlockStatus.valueOf(row.require(0, String.class)), key, owner);
     }
 
     @Override
     public Mono<Void> ping() {
-        return database.ping();
+        return server.ping();
     }
 
     @Override
@@ -142,6 +133,6 @@ final class PostgresLockStore implements LockStore {
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(database.close());
+        return Mono.fromRunnable(cleanup::dispose).then(server.close());
     }
 }

@@ -5,14 +5,10 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.lock.LockStore;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates {@code lock.postgresql}: locks in a table. Dapr has no such type. */
 public final class PostgresLockStoreFactory implements ComponentFactory {
-
-    /** At a stricter level, contention would be an error. */
-    private static final Map<String, String> SETTINGS = Map.of("default_transaction_isolation", "read committed");
 
     @Override
     public String type() {
@@ -28,8 +24,7 @@ public final class PostgresLockStoreFactory implements ComponentFactory {
     @Override
     public LockStore create(ComponentContext context) {
         String table = TablePrefix.of(context.metadata()) + "locks";
-        PostgresMetadata connection = PostgresMetadata.of(context.metadata());
         return new PostgresLockStore(
-                connection.database(SETTINGS, context.time()), table, connection.user(), context.time());
+                PostgresMetadata.of(context.metadata()).sharedServer(context), table, context.time());
     }
 }

@@ -1,19 +1,18 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
-import io.r2dbc.postgresql.PostgresqlConnectionConfiguration;
-import io.r2dbc.postgresql.PostgresqlConnectionFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import reactor.core.publisher.Mono;
 
 /**
  * The connection fields that all of Dapr's PostgreSQL components have. Each replaces the same setting of the connection string.
@@ -32,7 +31,10 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
             "password", "password",
             "sslRootCert", "sslrootcert");
 
-    private static final int MAX_CONNECTIONS = 8;
+    /** With one connection for the lease of a cluster and one that listens for events, an instance has 6. */
+    private static final int SHARED_CONNECTIONS = 4;
+
+    private static final int BINDING_CONNECTIONS = 8;
     private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(5);
 
     static List<MetadataField> fields() {
@@ -92,35 +94,69 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
     }
 
     /** The user of the database. As in libpq, that of the system if none is named. */
-    String user() {
+    private String user() {
         return settings.getOrDefault("user", System.getProperty("user.name"));
     }
 
     /**
-     * The database, which is not connected yet.
+     * The server, in a pool that the runtime's other components share if they connect in the same way.
      *
-     * @param own settings of the server that the component needs for its statements
      * @throws InvalidComponentException if a setting has no valid value
      */
-    Database database(Map<String, String> own, TimeSource time) {
+    Server sharedServer(ComponentContext context) {
+        return server(context.time(), () -> {
+            SharedPools.Key key = new SharedPools.Key(settings, maxConnections(), maxIdleTime(), isCaching());
+            DriverProperties driver = new DriverProperties(settings, user(), connectTimeout(), isCaching(), 0, false);
+            // Conditions rely on seeing the latest version of a locked row. At a stricter level, contention would be an
+            // error.
+            Map<String, String> ofSessions = Map.of("default_transaction_isolation", "read committed");
+            return SharedPools.acquire(context.app(), key, () -> pool(driver, ofSessions, key.size(), context.time()));
+        });
+    }
+
+    /**
+     * The server, in a pool for the SQL of callers: its sessions have the settings of the database, and cache no statements, of which
+     * there can be any number.
+     *
+     * @param maxResultBytes what the driver may hold of a result
+     * @throws InvalidComponentException if a setting has no valid value
+     */
+    Server exclusiveServer(long maxResultBytes, TimeSource time) {
+        return server(
+                time,
+                () -> pool(
+                        new DriverProperties(settings, user(), connectTimeout(), false, maxResultBytes, true),
+                        Map.of(),
+                        maxConnections(BINDING_CONNECTIONS),
+                        time));
+    }
+
+    private Server server(TimeSource time, Supplier<SharedPools.Share> pool) {
         ServerSettings ofUser = ServerSettings.of(ConnectionParameters.ofTheServer(settings));
-        Map<String, String> ofTransactions = new HashMap<>(ofUser.settable());
-        ofTransactions.putAll(own);
+        Duration timeout = timeout();
         try {
-            return new Database(
-                    new Connector(hosts(ofUser), own, connectTimeout(), time),
-                    new Database.Settings(address(), maxConnections(), maxIdleTime(), timeout(), ofTransactions, time));
+            return new Server(pool.get(), ofUser.settable(), user(), timeout, time.uncontrolled());
         } catch (IllegalArgumentException e) {
             throw new InvalidComponentException(
                     "the connection to PostgreSQL has an invalid setting: " + e.getMessage());
         }
     }
 
-    /** As in Dapr, a field that is not positive is not set. */
+    private SharedPools.Share pool(DriverProperties driver, Map<String, String> ofSessions, int size, TimeSource time) {
+        PostgresConnector connector = new PostgresConnector(address(), driver.hosts(address()), ofSessions);
+        return SharedPools.Share.exclusive(
+                connector, new ConnectionPool("inlay-postgres", connector, size, maxIdleTime(), time));
+    }
+
     int maxConnections() {
+        return maxConnections(SHARED_CONNECTIONS);
+    }
+
+    /** As in Dapr, a field that is not positive is not set. One connection may wait for a lock, so there are at least two. */
+    private int maxConnections(int fallback) {
         int field = metadata.number("maxConns", 0);
         int parameter = Integer.parseInt(settings.getOrDefault("pool_max_conns", "0"));
-        return Math.max(2, field > 0 ? field : parameter > 0 ? parameter : MAX_CONNECTIONS);
+        return Math.max(2, field > 0 ? field : parameter > 0 ? parameter : fallback);
     }
 
     Duration maxIdleTime() {
@@ -151,53 +187,5 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
         String field = metadata.find("queryExecMode");
         String mode = field == null ? settings.getOrDefault("default_query_exec_mode", "cache_statement") : field;
         return mode.equals("cache_statement") && !"0".equals(settings.get("statement_cache_capacity"));
-    }
-
-    private List<Connector.Host> hosts(ServerSettings ofUser) {
-        String[] names = settings.getOrDefault("host", "").split(",", -1);
-        String[] ports = settings.getOrDefault("port", "").split(",", -1);
-        List<Connector.Host> hosts = new ArrayList<>();
-        for (int i = 0; i < names.length; i++) {
-            String name = names[i].strip();
-            String text = ports[Math.min(i, ports.length - 1)].strip();
-            int port = text.isEmpty() ? 5432 : Integer.parseInt(text);
-            if (!name.isEmpty()) {
-                hosts.add(new Connector.Host(
-                        names.length == 1 ? address() : name + ":" + port + "/" + settings.getOrDefault("dbname", ""),
-                        factory(name, port, ConnectionParameters.ofTheServer(settings), isCaching()),
-                        factory(name, port, ofUser.startup(), false)));
-            }
-        }
-        if (hosts.isEmpty()) {
-            throw new IllegalArgumentException("the host is empty");
-        }
-        return hosts;
-    }
-
-    private PostgresqlConnectionFactory factory(String host, int port, Map<String, String> startup, boolean isCaching) {
-        PostgresqlConnectionConfiguration.Builder builder = PostgresqlConnectionConfiguration.builder();
-        if (host.startsWith("/")) {
-            builder.socket(host + "/.s.PGSQL." + port);
-        } else {
-            builder.host(host).port(port);
-        }
-        ConnectionParameters.addTls(builder, settings);
-        return new PostgresqlConnectionFactory(builder.username(user())
-                .password(settings.get("password"))
-                .database(settings.get("dbname"))
-                .applicationName(settings.getOrDefault(
-                        "application_name", settings.getOrDefault("fallback_application_name", "inlay")))
-                .connectTimeout(connectTimeout())
-                // The search reads jars, possibly on an event loop, for codecs of types that no component uses.
-                .autodetectExtensions(false)
-                .preparedStatementCacheQueries(isCaching ? -1 : 0)
-                .codecRegistrar((connection, allocator, registry) -> Mono.fromRunnable(() -> {
-                    registry.addFirst(new ByteArraysCodec(allocator));
-                    registry.addFirst(new TextCodec());
-                }))
-                .tcpKeepAlive(!"0".equals(settings.get("keepalives")))
-                .loopResources(StartupFilter.LOOPS)
-                .options(startup)
-                .build());
     }
 }

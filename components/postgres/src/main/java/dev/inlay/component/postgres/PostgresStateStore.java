@@ -1,12 +1,16 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.postgres.StateWriter.Pending;
 import dev.inlay.error.ErrorCode;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.StateError;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.memory.BulkLimits;
-import dev.inlay.internal.memory.MemoryLimitException;
+import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Sql;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
@@ -24,15 +28,14 @@ import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.JoinableStore;
 import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.state.internal.TimeOrder;
-import io.r2dbc.spi.Readable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -46,48 +49,68 @@ final class PostgresStateStore implements StateStore, JoinableStore {
 
     private static final int PAGE_KEYS = 256;
 
+    /** Every statement finds its rows by their keys, whatever the statistics of a new table say, so one plan serves all executions. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "plan_cache_mode", "force_generic_plan",
+            "enable_seqscan", "off",
+            "jit", "off",
+            "lock_timeout", LockWaits.LOCK_TIMEOUT);
+
     private final ComponentContext context;
-    private final Database database;
+    private final Server server;
     private final StateTable table;
-    private final String user;
     private final Duration cleanupInterval;
     private final StateStatements statements;
-    private final StateConnection connection;
-    private final StateWriter writer;
-    private final WriteBatcher batcher;
-    private final TableIdentity identity;
+    private final LockWaits locks;
     private final ReadBatcher reads;
+    private final WriteBatcher writes;
+    /** Writes without a batcher. */
+    private final StateWriter writer;
+
+    private final TableIdentity identity;
+    /** Queries and lists of keys can be slow, and leave half of the connections to the others. */
+    private final Limiter scans;
+    /** With the planner's defaults. */
+    private final Database scanning;
+    /** Null unless this is the store for one call in a transaction of the application. */
+    private final @Nullable Sql caller;
+
     private final Disposable.Swap cleanup = Disposables.swap();
 
     /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
-    PostgresStateStore(
-            ComponentContext context, Database database, StateTable table, String user, Duration cleanupInterval) {
+    PostgresStateStore(ComponentContext context, Server server, StateTable table, Duration cleanupInterval) {
+        Database database = server.database(SETTINGS);
         this.context = context;
-        this.database = database;
+        this.server = server;
         this.table = table;
-        this.user = user;
         this.cleanupInterval = cleanupInterval;
         this.statements = new StateStatements(table);
-        this.reads = new ReadBatcher(database, statements, this::value);
-        this.connection = new StateConnection.Pooled(database);
-        this.writer = new StateWriter(connection, table.layout(), statements);
-        this.batcher = new WriteBatcher(database, writer);
-        this.identity = new TableIdentity(connection, table);
+        this.locks = new LockWaits(database, context.time());
+        this.reads = new ReadBatcher(database, locks, statements, this::value);
+        this.writer = new StateWriter(locks, table.layout(), statements);
+        this.writes = new WriteBatcher(database, new StateWriter(database, table.layout(), statements), writer);
+        this.identity = new TableIdentity(database, table);
+        this.scans =
+                new Limiter("state store " + context.name(), database.pool().size() / 2, QueueLimit.STANDARD);
+        this.scanning = server.database(Map.of("jit", "off"));
+        this.caller = null;
     }
 
     /** The same store for one call on another connection. It is neither initialized nor closed. */
-    private PostgresStateStore(PostgresStateStore store, StateConnection connection) {
+    private PostgresStateStore(PostgresStateStore store, CallerConnection caller) {
         this.context = store.context;
-        this.database = store.database;
+        this.server = store.server;
         this.table = store.table;
-        this.user = store.user;
         this.cleanupInterval = store.cleanupInterval;
         this.statements = store.statements;
+        this.locks = store.locks;
         this.reads = store.reads;
-        this.connection = connection;
-        this.writer = new StateWriter(connection, table.layout(), statements);
-        this.batcher = store.batcher;
+        this.writer = new StateWriter(caller, table.layout(), statements);
+        this.writes = store.writes;
         this.identity = store.identity;
+        this.scans = store.scans;
+        this.scanning = store.scanning;
+        this.caller = caller;
     }
 
     @Override
@@ -99,8 +122,8 @@ final class PostgresStateStore implements StateStore, JoinableStore {
 
     @Override
     public Mono<Void> init() {
-        return MigrationSession.migrate(database, table.format(), table.lockAgainstDapr(), table.grantTo(user))
-                .then(database.execute(statements.select, statement -> statement.bind(0, "")))
+        return server.migrate(table.format(), table.lockAgainstDapr(), table.name() + ", " + table.metadataName())
+                .then(select(statements.select, row -> true, ""))
                 .onErrorMap(DatabaseException.class, this::withAdviceOnTable)
                 .then(Mono.fromRunnable(this::scheduleCleanup));
     }
@@ -118,26 +141,26 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private void scheduleCleanup() {
-        Mono<Long> page = database.update(statements.deleteExpired, statement -> statement);
+        Mono<Long> page = locks.update(statements.deleteExpired);
         ExpiryCleanup work = new ExpiryCleanup(
-                recent -> database.update(statements.claimCleanup, statement -> statement.bind(0, recent)),
+                recent -> locks.update(statements.claimCleanup, recent),
                 page.map(rows -> rows >= StateStatements.PAGE_ROWS));
         cleanup.update(work.schedule(context.name(), cleanupInterval, context.time()));
     }
 
     @Override
     public Mono<Void> ping() {
-        return database.ping();
+        return server.ping();
     }
 
     @Override
     public String address() {
-        return database.address();
+        return server.address();
     }
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(batcher.close()).then(database.close());
+        return Mono.fromRunnable(cleanup::dispose).then(writes.close()).then(server.close());
     }
 
     @Override
@@ -152,17 +175,21 @@ final class PostgresStateStore implements StateStore, JoinableStore {
 
     @Override
     public Mono<StoredValue> get(StoreGet request) {
-        return connection.isInTransaction()
-                ? get(request.key())
-                : reported(StateError.GET, reads.read(request.key(), this::get));
+        return caller != null ? get(request.key()) : reported(StateError.GET, reads.read(request.key(), this::get));
     }
 
     private Mono<StoredValue> get(String key) {
-        return reported(StateError.GET, connection.query(statements.select, this::value, key))
+        return reported(StateError.GET, select(statements.select, this::value, key))
                 .flatMap(rows -> rows.isEmpty() ? Mono.empty() : Mono.just(rows.get(0)));
     }
 
-    private StoredValue value(Readable row) {
+    private <T> Mono<List<T>> select(String sql, Function<Row, T> read, @Nullable Object... parameters) {
+        return caller == null
+                ? locks.read(session -> session.query(sql, read, parameters))
+                : caller.query(sql, read, parameters);
+    }
+
+    private StoredValue value(Row row) {
         return new StoredValue(
                 table.layout().decode(row), row.get(2, String.class), row.get(3, Instant.class), Map.of());
     }
@@ -179,9 +206,9 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private Flux<StoreGetResult> page(List<String> keys, int parallelism) {
-        Mono<List<Mono<StoreGetResult>>> rows = connection.query(
+        Mono<List<Mono<StoreGetResult>>> rows = select(
                 statements.selectAll,
-                row -> row.get(0) == null ? readAlone(keyOf(row)) : Mono.just(result(row)),
+                row -> row.get(0, Object.class) == null ? readAlone(keyOf(row)) : Mono.just(result(row)),
                 (Object) keys.toArray(String[]::new));
         return reported(StateError.BULK_GET, rows)
                 .flatMapMany(results -> Flux.merge(Flux.fromIterable(results), parallelism));
@@ -192,7 +219,7 @@ final class PostgresStateStore implements StateStore, JoinableStore {
                 .onErrorResume(error -> Mono.just(StoreGetResult.failed(key, error)));
     }
 
-    private StoreGetResult result(Readable row) {
+    private StoreGetResult result(Row row) {
         try {
             return StoreGetResult.found(keyOf(row), value(row));
         } catch (IllegalArgumentException damaged) {
@@ -200,8 +227,8 @@ final class PostgresStateStore implements StateStore, JoinableStore {
         }
     }
 
-    private static String keyOf(Readable row) {
-        return Objects.requireNonNull(row.get("key", String.class));
+    private static String keyOf(Row row) {
+        return row.require("key", String.class);
     }
 
     @Override
@@ -214,8 +241,8 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private Mono<List<String>> keys(String pattern, @Nullable String after) {
-        return reported(
-                StateError.GET, connection.query(statements.keysLike, PostgresStateStore::keyOf, pattern, after));
+        Mono<List<String>> page = select(statements.keysLike, PostgresStateStore::keyOf, pattern, after);
+        return reported(StateError.GET, caller == null ? scans.run(pattern.length(), page) : page);
     }
 
     /** Dapr's index has the collation of the database, in which keys with the same beginning need not be neighbours. */
@@ -249,19 +276,22 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private Mono<Long> count(String sql) {
-        return search(sql, row -> Objects.requireNonNull(row.get(0, Long.class)), any -> Long.BYTES)
-                .map(rows -> rows.get(0));
+        return search(sql, row -> row.require(0, Long.class), any -> Long.BYTES).map(rows -> rows.get(0));
     }
 
-    private <T> Mono<List<T>> search(String sql, Function<Readable, T> read, ToLongFunction<T> size) {
-        if (connection.isInTransaction()) {
-            return connection.query(sql, read);
+    private <T> Mono<List<T>> search(String sql, Function<Row, T> read, ToLongFunction<T> size) {
+        if (caller != null) {
+            return caller.query(sql, read);
         }
-        return database.inConnection(own -> BulkLimits.collectIfResponse(
-                Flux.from(own.createStatement("set local enable_seqscan = on; " + sql)
-                                .execute())
-                        .concatMap(each -> each.map(read)),
-                size));
+        Function<Consumer<T>, Mono<?>> scan = rows -> scanning.transaction(sql.length(), session -> {
+            session.scan(sql, row -> {
+                T item = read.apply(row);
+                rows.accept(item);
+                return size.applyAsLong(item);
+            });
+            return null;
+        });
+        return scans.run(sql.length(), RowStream.collect(scan, rows -> BulkLimits.collectIfResponse(rows, size)));
     }
 
     private static long sizeOf(StoreGetResult result) {
@@ -271,25 +301,26 @@ final class PostgresStateStore implements StateStore, JoinableStore {
 
     @Override
     public Mono<Void> set(StoreSet request) {
-        return reported(StateError.SAVE, write(request));
+        return reported(StateError.SAVE, write(List.of(request), List.of()));
     }
 
     @Override
     public Mono<Void> delete(StoreDelete request) {
-        return reported(StateError.DELETE, write(request));
+        return reported(StateError.DELETE, write(List.of(request), List.of()));
     }
 
     @Override
     public Mono<Void> bulk(List<StoreOperation> operations) {
         return Mono.defer(() -> {
-            List<Pending> all = operations.stream().map(Pending::new).toList();
+            List<Change> all = operations.stream().map(Change::of).toList();
             return writer.writeEach(all).then(Mono.defer(() -> {
                 Map<String, Throwable> failures = new LinkedHashMap<>();
-                for (Pending each : all) {
+                for (Change each : all) {
                     Throwable failure = each.failure;
                     if (failure != null) {
-                        ErrorCode code = each.operation instanceof StoreSet ? StateError.SAVE : StateError.DELETE;
-                        failures.put(each.operation.key(), reported(code, failure));
+                        StoreOperation operation = each.operations.get(0);
+                        ErrorCode code = operation instanceof StoreSet ? StateError.SAVE : StateError.DELETE;
+                        failures.put(operation.key(), reported(code, failure));
                     }
                 }
                 return failures.isEmpty() ? Mono.empty() : Mono.error(new BulkStateException(failures));
@@ -309,14 +340,16 @@ final class PostgresStateStore implements StateStore, JoinableStore {
 
     @Override
     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
-        if (expected.isEmpty() && operations.size() < 2) {
-            return operations.isEmpty() ? Mono.empty() : reported(StateError.TRANSACTION, write(operations.get(0)));
-        }
-        return reported(StateError.TRANSACTION, writer.transact(operations, expected));
+        return operations.isEmpty() && expected.isEmpty()
+                ? Mono.empty()
+                : reported(StateError.TRANSACTION, write(operations, expected));
     }
 
-    private Mono<Void> write(StoreOperation operation) {
-        return connection.isInTransaction() ? Mono.defer(() -> writer.write(operation)) : batcher.write(operation);
+    private Mono<Void> write(List<StoreOperation> operations, List<ExpectedValue> expected) {
+        return Mono.defer(() -> {
+            Change change = new Change(operations, expected);
+            return caller == null ? writes.write(change) : writer.write(change);
+        });
     }
 
     private static <T> Mono<T> reported(ErrorCode code, Mono<T> call) {
@@ -324,11 +357,11 @@ final class PostgresStateStore implements StateStore, JoinableStore {
     }
 
     private static Throwable reported(ErrorCode code, Throwable error) {
+        if (error instanceof IllegalArgumentException damagedRow) {
+            return new StateStoreException(code, ErrorMessages.of(damagedRow), damagedRow);
+        }
         if (!(error instanceof DatabaseException failure)) {
             return error;
-        }
-        if (failure.getCause() instanceof MemoryLimitException tooLarge) {
-            return tooLarge;
         }
         String message = String.valueOf(failure.getMessage());
         if (failure.isBeforeWork() || failure.isCollision()) {

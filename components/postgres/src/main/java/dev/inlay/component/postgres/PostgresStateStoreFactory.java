@@ -9,7 +9,6 @@ import dev.inlay.component.MetadataField;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,16 +19,6 @@ import org.slf4j.LoggerFactory;
 public final class PostgresStateStoreFactory implements ComponentFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresStateStoreFactory.class);
-
-    /**
-     * Every statement finds its rows by their keys, whatever the statistics of a new table say, so one plan serves all executions.
-     * Conditions rely on seeing the latest version of a locked row.
-     */
-    private static final Map<String, String> SETTINGS = Map.of(
-            "plan_cache_mode", "force_generic_plan",
-            "enable_seqscan", "off",
-            "jit", "off",
-            "default_transaction_isolation", "read committed");
 
     @Override
     public String type() {
@@ -72,13 +61,9 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
         StateTable table = isV2
                 ? StateTable.v2(name(metadata, own, "", "state"), metadataName)
                 : StateTable.v1(name(metadata, own, "state", ""), metadataName);
-        PostgresMetadata connection = PostgresMetadata.of(metadata);
+        Duration cleanupInterval = metadata.duration("cleanupInterval", Duration.ofHours(1));
         return new PostgresStateStore(
-                context,
-                connection.database(SETTINGS, context.time()),
-                table,
-                connection.user(),
-                metadata.duration("cleanupInterval", Duration.ofHours(1)));
+                context, PostgresMetadata.of(metadata).sharedServer(context), table, cleanupInterval);
     }
 
     /** It becomes a part of statements, with the suffix. */

@@ -2,13 +2,13 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.codec.internal.Unicode;
 import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.Row;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
-import io.r2dbc.spi.Readable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +23,9 @@ final class ReadBatcher {
     private static final int BATCH_KEYS = 256;
 
     private final Database database;
+    private final LockWaits locks;
     private final StateStatements statements;
-    private final Function<Readable, StoredValue> decode;
+    private final Function<Row, StoredValue> decode;
     private final Batcher<Pending> batcher;
     private final AtomicInteger running = new AtomicInteger();
 
@@ -33,7 +34,7 @@ final class ReadBatcher {
         final String key;
 
         /** Null if the key has no value. */
-        volatile @Nullable Row row;
+        volatile @Nullable Found row;
 
         Pending(String key) {
             this.key = key;
@@ -41,10 +42,11 @@ final class ReadBatcher {
     }
 
     /** @param value null if it has to be read alone: it is beyond the size of a page, or its reader is owed an error of its own */
-    private record Row(String key, @Nullable StoredValue value) {}
+    private record Found(String key, @Nullable StoredValue value) {}
 
-    ReadBatcher(Database database, StateStatements statements, Function<Readable, StoredValue> decode) {
+    ReadBatcher(Database database, LockWaits locks, StateStatements statements, Function<Row, StoredValue> decode) {
         this.database = database;
+        this.locks = locks;
         this.statements = statements;
         this.decode = decode;
         this.batcher = Batcher.<Pending>builder(
@@ -59,7 +61,7 @@ final class ReadBatcher {
         // A key that is not valid Unicode would come back as another one.
         return Mono.using(
                 running::incrementAndGet,
-                count -> count < database.maxConnections() || !Unicode.isValid(key)
+                count -> count < database.pool().size() || !Unicode.isValid(key)
                         ? alone.apply(key)
                         : readInBatch(key, alone),
                 count -> running.decrementAndGet());
@@ -67,8 +69,8 @@ final class ReadBatcher {
 
     private Mono<StoredValue> readInBatch(String key, Function<String, Mono<StoredValue>> alone) {
         Pending pending = new Pending(key);
-        return database.limited(batcher.add(pending)).then(Mono.defer(() -> {
-            Row row = pending.row;
+        return database.withTimeout(batcher.add(pending)).then(Mono.defer(() -> {
+            Found row = pending.row;
             if (row == null) {
                 return Mono.empty();
             }
@@ -86,27 +88,27 @@ final class ReadBatcher {
 
     private Mono<Void> readAll(List<Pending> batch) {
         String[] keys = batch.stream().map(pending -> pending.key).toArray(String[]::new);
-        return database.query(statements.selectAll, statement -> statement.bind(0, keys), this::row)
+        return locks.read(session -> session.query(statements.selectAll, this::row, (Object) keys))
                 // A single key may be the reason.
                 .onErrorResume(
                         error -> error instanceof DatabaseException known && known.isAboutData(),
                         error -> Mono.just(batch.stream()
-                                .map(pending -> new Row(pending.key, null))
+                                .map(pending -> new Found(pending.key, null))
                                 .toList()))
                 .doOnNext(rows -> {
-                    Map<String, Row> byKey = new HashMap<>();
+                    Map<String, Found> byKey = new HashMap<>();
                     rows.forEach(row -> byKey.put(row.key(), row));
                     batch.forEach(pending -> pending.row = byKey.get(pending.key));
                 })
                 .then();
     }
 
-    private Row row(Readable row) {
-        String key = Objects.requireNonNull(row.get("key", String.class));
+    private Found row(Row row) {
+        String key = row.require("key", String.class);
         try {
-            return new Row(key, row.get(0) == null ? null : decode.apply(row));
+            return new Found(key, row.get(0, Object.class) == null ? null : decode.apply(row));
         } catch (IllegalArgumentException damaged) {
-            return new Row(key, null);
+            return new Found(key, null);
         }
     }
 }

@@ -31,10 +31,9 @@ record Schema(String groups, String messages, String version) {
         return new SqlFormat("the table " + messages, VersionMark.rows(version, "step"), steps());
     }
 
-    /** What a user needs to use the tables. */
-    String grantTo(String user) {
-        return "grant select, insert, update, delete on " + version + ", " + groups + ", " + messages + " to \"" + user
-                + "\"";
+    /** All tables, separated by commas. */
+    String tables() {
+        return version + ", " + groups + ", " + messages;
     }
 
     /** Add steps at the end, and never change one that was released. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +38,17 @@ record ServerSettings(Map<String, String> settable, Map<String, String> startup)
         settable.putAll(parameters);
         settable.remove(OPTIONS);
         return new ServerSettings(settable, others.isEmpty() ? Map.of() : Map.of(OPTIONS, String.join(" ", others)));
+    }
+
+    /** All of them as the value of {@code options}, for a startup message that reaches the server. */
+    static String options(Map<String, String> parameters) {
+        StringJoiner options = new StringJoiner(" ").add(parameters.getOrDefault(OPTIONS, ""));
+        parameters.forEach((name, value) -> {
+            if (!name.equals(OPTIONS)) {
+                options.add("-c " + (name + "=" + value).replaceAll("[\\s\\\\]", "\\\\$0"));
+            }
+        });
+        return options.toString().stripLeading();
     }
 
     /** @param isLocal whether they end with the transaction, or else with the session */

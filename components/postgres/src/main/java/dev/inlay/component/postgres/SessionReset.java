@@ -1,13 +1,12 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.binding.BindingException;
-import io.r2dbc.spi.Connection;
-import io.r2dbc.spi.R2dbcException;
-import io.r2dbc.spi.Wrapped;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import reactor.core.publisher.Mono;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps what the SQL of one caller does to a session from the next caller. */
 final class SessionReset {
@@ -33,46 +32,43 @@ final class SessionReset {
      *
      * @param ownSettings a statement that precedes the work
      */
-    static <T> Mono<T> behindPooler(Mono<T> work, Connection connection, String ownSettings) {
-        return Mono.defer(() -> Database.rows(
-                        connection.createStatement(SESSION_SETTINGS),
-                        row -> Map.entry(
-                                Objects.requireNonNull(row.get(0, String.class)),
-                                Objects.requireNonNull(row.get(1, String.class)))))
-                .flatMap(found -> {
-                    Map<String, String> former = new LinkedHashMap<>();
-                    found.forEach(setting -> former.put(setting.getKey(), setting.getValue()));
-                    String reset = BEFORE_COMMIT + "; " + ServerSettings.statement(former, false);
-                    return execute(connection, ownSettings).then(work).delayUntil(result -> execute(connection, reset));
-                });
+    static <T> @Nullable T behindPooler(Session session, String ownSettings, Work<T> work) throws SQLException {
+        return session.transaction(open -> {
+            Map<String, String> former = new LinkedHashMap<>();
+            open.query(SESSION_SETTINGS, row -> Map.entry(row.require(0, String.class), row.require(1, String.class)))
+                    .forEach(setting -> former.put(setting.getKey(), setting.getValue()));
+            open.execute(ownSettings);
+            T result = work.run(open);
+            open.execute(BEFORE_COMMIT + "; " + ServerSettings.statement(former, false));
+            return result;
+        });
     }
 
     /** Does the work, and resets the session. Fails if the work has left a transaction open, which is rolled back. */
-    static <T> Mono<T> after(Mono<T> work, Connection connection) {
-        Mono<Void> discard = execute(connection, "discard all");
-        // The outcome of the work stands, whatever happens to its connection.
-        return work.onErrorResume(error ->
-                        discard.onErrorResume(failed -> end(connection)).then(Mono.error(error)))
-                .delayUntil(result ->
-                        discard.onErrorResume(failed -> end(connection).then(refuseIfOpen(failed))));
+    static <T> @Nullable T after(Session session, Work<T> work) throws SQLException {
+        T result;
+        try {
+            result = work.run(session);
+        } catch (SQLException | RuntimeException e) {
+            discard(session);
+            throw e;
+        }
+        // Otherwise the outcome of the work stands, whatever happens to its connection.
+        if (IN_TRANSACTION.equals(discard(session))) {
+            throw BindingException.invalidRequest(
+                    "sql has left a transaction open, which was rolled back (expected: BEGIN and COMMIT in the same call)");
+        }
+        return result;
     }
 
-    private static Mono<Void> refuseIfOpen(Throwable failure) {
-        return failure instanceof R2dbcException sql && IN_TRANSACTION.equals(sql.getSqlState())
-                ? Mono.error(
-                        BindingException.invalidRequest(
-                                "sql has left a transaction open, which was rolled back (expected: BEGIN and COMMIT in the same call)"))
-                : Mono.empty();
-    }
-
-    private static Mono<Void> execute(Connection connection, String sql) {
-        return Mono.defer(() -> Database.execute(connection.createStatement(sql)));
-    }
-
-    /** The pool drops a connection that is closed. */
-    private static Mono<Void> end(Connection pooled) {
-        Connection own =
-                pooled instanceof Wrapped<?> wrapper && wrapper.unwrap() instanceof Connection inner ? inner : pooled;
-        return Mono.from(own.close()).onErrorComplete();
+    /** Closes the connection if the reset fails, and then returns the SQLSTATE. The pool drops a connection that is closed. */
+    private static @Nullable String discard(Session session) {
+        try {
+            session.execute("discard all");
+            return null;
+        } catch (SQLException e) {
+            session.close();
+            return e.getSQLState();
+        }
     }
 }

@@ -1,12 +1,11 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.sql.Row;
 import dev.inlay.state.InvalidEtagException;
 import dev.inlay.state.StateValue;
-import io.r2dbc.spi.Readable;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** How the two versions of Dapr's component keep a value. In the fragments of SQL, {@code t} is the table. */
@@ -43,8 +42,8 @@ enum StateLayout {
         }
 
         @Override
-        StateValue decode(Readable row) {
-            String json = Objects.requireNonNull(row.get(0, String.class));
+        StateValue decode(Row row) {
+            String json = row.require(0, String.class);
             if (!Boolean.TRUE.equals(row.get(1, Boolean.class))) {
                 return StateValue.json(json.getBytes(StandardCharsets.UTF_8));
             }
@@ -92,8 +91,8 @@ enum StateLayout {
         }
 
         @Override
-        StateValue decode(Readable row) {
-            return StateValue.raw(Objects.requireNonNull(row.get(0, byte[].class)));
+        StateValue decode(Row row) {
+            return StateValue.raw(row.require(0, byte[].class));
         }
 
         /** As in Dapr, a malformed one is a mismatch. */
@@ -138,7 +137,7 @@ enum StateLayout {
     abstract byte[] encode(StateValue value);
 
     /** @throws IllegalArgumentException if the row is damaged */
-    abstract StateValue decode(Readable row);
+    abstract StateValue decode(Row row);
 
     /**
      * The ETag as {@link #etag} has it.

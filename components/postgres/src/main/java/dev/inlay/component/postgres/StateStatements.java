@@ -17,7 +17,7 @@ final class StateStatements {
     /** Parameters: pattern, the last key of the previous page or null. */
     final String keysLike;
 
-    /** Parameters: key, an array with the encoded value, whether it is binary, milliseconds to live or 0. */
+    /** Parameters: key, the encoded value, whether it is binary, milliseconds to live or 0. */
     final String upsert;
 
     /** Like {@link #upsert}; changes no row if the key has a value. */
@@ -60,9 +60,8 @@ final class StateStatements {
         keysLike = "select t.key" + from + "t.key like $1 and t.key >= coalesce($2, '') and t.key is distinct from $2"
                 + alive + " order by t.key limit " + PAGE_ROWS;
 
-        // The driver wants every parameter to occur, and v2 has no use for $3.
-        String values =
-                layout.values("($2::bytea[])[1]", "$3") + ", case when $3 is not null then " + expiry("$4") + " end";
+        // The driver of R2DBC wants every parameter to occur, and v2 has no use for $3.
+        String values = layout.values("$2::bytea", "$3") + ", case when $3 is not null then " + expiry("$4") + " end";
         upsert = insertInto(table) + " values ($1, " + values + ")" + onConflict(layout);
         insertIfAbsent = upsert + " where not " + layout.isAlive();
         updateIfMatch = "update " + table.name() + " t set (" + columns(layout) + ") = (" + values + "), "
@@ -82,7 +81,7 @@ final class StateStatements {
     }
 
     /**
-     * Locks the rows in the order of their keys, checks them, and then writes. A row that does not exist cannot be locked, so one with a
+     * Locks the rows in the order of their keys, checks them, and then writes the changes that have no failed check. A row that does not exist cannot be locked, so one with a
      * check is inserted without a fallback: if another transaction was faster, the statement fails as a whole, and can be repeated. A
      * claim, which has no value, is inserted as an expired row. So is a transaction's delete of a row that the statement does not see:
      * another transaction, for which this one waits, may have inserted it.
@@ -93,13 +92,14 @@ final class StateStatements {
                 + ", case when w.kind <> 'SET' then 'epoch' else " + expiry("w.ttl") + " end";
         return """
                 with checks as materialized (
-                  select * from unnest($1::text[], $2::text[], $3::bytea[]) with ordinality c(key, kind, operand, number)),
+                  select * from unnest($1::text[], $2::text[], $3::bytea[], $10::integer[])
+                    with ordinality c(key, kind, operand, change, number)),
                 locked as materialized (
                   select t.key, %2$s is_alive, %3$s etag, %8$s is_binary,
                     case when t.key in (select key from checks where kind in ('VALUE', 'JSON')) then %4$s end bytes
                   from %1$s t where t.key = any($1::text[] || $4::text[]) order by t.key for update),
                 failed as materialized (
-                  select c.key, c.number from checks c left join locked l on l.key = c.key and l.is_alive
+                  select c.change, c.number from checks c left join locked l on l.key = c.key and l.is_alive
                   where case c.kind
                     when 'ABSENT' then l.key is null
                     when 'ETAG' then convert_to(l.etag, 'UTF8') = c.operand
@@ -109,15 +109,15 @@ final class StateStatements {
                     end is not true),
                 writes as materialized (
                   select w.*, l.key is not null is_locked
-                  from unnest($4::text[], $5::text[], $6::bytea[], $7::boolean[], $8::bigint[], $9::boolean[])
-                    w(key, kind, content, is_binary, ttl, is_checked)
+                  from unnest($4::text[], $5::text[], $6::bytea[], $7::boolean[], $8::bigint[], $9::boolean[], $11::integer[])
+                    w(key, kind, content, is_binary, ttl, is_checked, change)
                   left join locked l on l.key = w.key
-                  where not ($10 and exists (select from failed)) and w.key not in (select key from failed)),
+                  where w.change not in (select change from failed)),
                 upserted as (
                   %5$s select %6$s from writes w where w.kind = 'SET' and (w.is_locked or not w.is_checked)
-                    or w.kind = 'DELETE' and $10 and not w.is_locked order by w.key %7$s),
+                    or w.kind = 'ERASE' and not w.is_locked order by w.key %7$s),
                 inserted as (
-                  %5$s select %6$s from writes w where w.kind <> 'DELETE' and w.is_checked and not w.is_locked order by w.key),
+                  %5$s select %6$s from writes w where w.kind in ('SET', 'CLAIM') and w.is_checked and not w.is_locked order by w.key),
                 deleted as (
                   delete from %1$s where key = any(array(select key from writes where kind <> 'SET' and is_locked)))
                 select number::integer from failed order by number""".formatted(

@@ -45,11 +45,6 @@ record StateTable(StateLayout layout, String name, String metadataName, String v
                 "select value from " + metadataName + " where key = 'lock' for update");
     }
 
-    /** What a user needs to use the tables. */
-    String grantTo(String user) {
-        return "grant select, insert, update, delete on " + name + ", " + metadataName + " to \"" + user + "\"";
-    }
-
     private String createMetadata() {
         return "create table if not exists " + metadataName + " (key text not null primary key, value text not null)";
     }

@@ -1,7 +1,7 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.sql.Sql;
 import dev.inlay.state.internal.SqlTransaction;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -16,7 +16,7 @@ final class TableIdentity {
               case when not pg_is_in_recovery() then extract(epoch from pg_postmaster_start_time())::text end
             from pg_database d where d.datname = current_database()""";
 
-    private final StateConnection own;
+    private final Sql own;
     private final String name;
     private volatile @Nullable Place known;
 
@@ -31,7 +31,7 @@ final class TableIdentity {
         }
     }
 
-    TableIdentity(StateConnection own, StateTable table) {
+    TableIdentity(Sql own, StateTable table) {
         this.own = own;
         this.name = table.name();
     }
@@ -47,12 +47,9 @@ final class TableIdentity {
                 .defaultIfEmpty(false);
     }
 
-    private Mono<Place> placeOf(StateConnection connection) {
+    private Mono<Place> placeOf(Sql connection) {
         return connection
-                .query(
-                        QUERY,
-                        row -> new Place(Objects.requireNonNull(row.get(0, String.class)), row.get(1, String.class)),
-                        name)
+                .query(QUERY, row -> new Place(row.require(0, String.class), row.get(1, String.class)), name)
                 .map(rows -> rows.get(0));
     }
 }

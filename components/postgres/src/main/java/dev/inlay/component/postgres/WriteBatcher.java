@@ -1,43 +1,57 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.component.postgres.StateWriter.Pending;
 import dev.inlay.internal.concurrent.Batcher;
-import dev.inlay.state.StoreOperation;
+import dev.inlay.internal.sql.Database;
 import java.util.concurrent.atomic.AtomicInteger;
 import reactor.core.publisher.Mono;
 
-/** While there are connections, a write has a statement of its own; the writes that would have to wait for one share a statement, and a commit. */
+/**
+ * Gives a change a statement of its own while there are connections. The changes that would have to wait for one share a statement and a
+ * commit, transactions too. A change that meets a lock leaves both ways, so that it holds up nobody but the other writers of its keys.
+ */
 final class WriteBatcher {
 
     private final Database database;
     private final StateWriter writer;
-    private final Batcher<Pending> batcher;
+    private final StateWriter waitingWriter;
+    private final LockedKeys locked = new LockedKeys();
+    private final Batcher<Change> batcher;
     private final AtomicInteger running = new AtomicInteger();
 
-    WriteBatcher(Database database, StateWriter writer) {
+    /**
+     * @param writer fails when it meets a lock
+     * @param waitingWriter waits for locks
+     */
+    WriteBatcher(Database database, StateWriter writer, StateWriter waitingWriter) {
         this.database = database;
         this.writer = writer;
-        this.batcher = Batcher.<Pending>builder(
-                        "PostgreSQL at " + database.address(), Pending::bytes, writer::writeEach)
+        this.waitingWriter = waitingWriter;
+        this.batcher = Batcher.<Change>builder(
+                        "PostgreSQL at " + database.address(), change -> change.bytes, writer::writeEach)
                 .batchCount(StateStatements.PAGE_ROWS)
                 .batchBytes(StateWriter.BATCH_BYTES)
                 .skipCancelled()
                 .build();
     }
 
-    Mono<Void> write(StoreOperation operation) {
+    /** The change can be written only once. */
+    Mono<Void> write(Change change) {
+        return locked.containsAny(change.keys)
+                ? writeWhenUnlocked(change)
+                : writeAtOnce(change).onErrorResume(LockWaits::isLockTimeout, error -> writeWhenUnlocked(change));
+    }
+
+    private Mono<Void> writeAtOnce(Change change) {
         return Mono.using(
                 running::incrementAndGet,
-                count -> count < database.maxConnections() ? writer.write(operation) : writeInBatch(operation),
+                count -> count < database.pool().size()
+                        ? writer.write(change)
+                        : database.withTimeout(batcher.add(change)).then(change.outcome()),
                 count -> running.decrementAndGet());
     }
 
-    private Mono<Void> writeInBatch(StoreOperation operation) {
-        Pending pending = new Pending(operation);
-        return database.limited(batcher.add(pending)).then(Mono.defer(() -> {
-            Throwable failure = pending.failure;
-            return failure == null ? Mono.empty() : Mono.error(failure);
-        }));
+    private Mono<Void> writeWhenUnlocked(Change change) {
+        return database.withTimeout(locked.inTurn(change.keys, change.bytes, waitingWriter.write(change)));
     }
 
     /** Completes when the writes that wait have been executed. */

@@ -1,15 +1,14 @@
 package dev.inlay.component.postgres;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.inlay.component.postgres.internal.PostgresTlsFactory;
 import dev.inlay.identity.KeyAlgorithm;
 import dev.inlay.identity.Pem;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.identity.Svid;
 import dev.inlay.testkit.identity.TestAuthority;
 import dev.inlay.time.TimeSource;
-import io.r2dbc.postgresql.PostgresqlConnectionConfiguration;
 import java.io.File;
 import java.math.BigInteger;
 import java.net.URL;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.function.Consumer;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
@@ -32,14 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ClientKeyTests {
 
-    /** Loads the key, as the driver does when it is configured. */
+    /** Loads the key, as the driver does for each connection. */
     public static final class Configure implements Consumer<Map<String, String>> {
         @Override
         public void accept(Map<String, String> parameters) {
-            PostgresqlConnectionConfiguration.Builder builder =
-                    PostgresqlConnectionConfiguration.builder().host("db").username("shop");
-            ConnectionParameters.addTls(builder, parameters);
-            assertThat(builder.build()).isNotNull();
+            Properties properties = new Properties();
+            properties.putAll(parameters);
+            assertThatCode(() -> new PostgresTlsFactory(properties)).doesNotThrowAnyException();
         }
     }
 

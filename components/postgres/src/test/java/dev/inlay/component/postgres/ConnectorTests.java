@@ -8,14 +8,15 @@ import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ConnectorTests {
 
+    /** As a proxy does whose server is down. */
     @Test
-    void anAttemptThatStaysSilentIsNotAwaitedUntilItsTimeout() throws IOException {
+    void aConnectionThatIsClosedRightAfterItWasAcceptedFailsBeforeTheTimeout() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(60_000);
             Component store = TestManifest.of("lock.postgresql")
@@ -23,13 +24,16 @@ class ConnectorTests {
                     .with("timeout", "10m")
                     .create(Component.class);
             CompletableFuture<Void> init = store.init().toFuture();
+            try {
+                server.accept().close();
 
-            try (Socket silent = server.accept();
-                    Socket next = server.accept()) {
-                assertThat(next.getPort()).isNotEqualTo(silent.getPort());
-                assertThat(init).isNotDone();
+                assertThat(init)
+                        .failsWithin(Duration.ofMinutes(1))
+                        .withThrowableThat()
+                        .havingCause()
+                        .isInstanceOfSatisfying(DatabaseException.class, failure -> assertThat(failure.isRetryable())
+                                .isTrue());
             } finally {
-                init.cancel(true);
                 Calls.await(store.close());
             }
         }

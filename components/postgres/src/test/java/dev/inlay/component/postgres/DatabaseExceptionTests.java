@@ -3,8 +3,8 @@ package dev.inlay.component.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.internal.LoginRefusedException;
-import io.r2dbc.spi.R2dbcPermissionDeniedException;
 import java.net.ConnectException;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class DatabaseExceptionTests {
         "57P03, the database system is starting up, false"
     })
     void a_login_is_refused_if_all_hosts_refuse_it(String code, String message, boolean isRefusal) {
-        DatabaseException failure = DatabaseException.of("db:5432", new R2dbcPermissionDeniedException(message, code));
+        DatabaseException failure = DatabaseException.of("db:5432", new SQLException(message, code));
         DatabaseException down = DatabaseException.of("other:5432", new ConnectException());
 
         assertThat(isRefusedLogin(failure)).isEqualTo(isRefusal);
@@ -39,8 +39,7 @@ class DatabaseExceptionTests {
     void a_read_only_server_is_retryable_and_a_missing_right_is_not() {
         assertThat(DatabaseException.of("db:5432", DatabaseException.readOnly()).isRetryable())
                 .isTrue();
-        assertThat(DatabaseException.of(
-                                "db:5432", new R2dbcPermissionDeniedException("denied", DatabaseException.NO_RIGHT))
+        assertThat(DatabaseException.of("db:5432", new SQLException("denied", DatabaseException.NO_RIGHT))
                         .isRetryable())
                 .isFalse();
     }

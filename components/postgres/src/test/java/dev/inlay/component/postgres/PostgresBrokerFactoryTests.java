@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.component.TestManifest;
-import io.r2dbc.postgresql.client.SSLMode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +41,7 @@ class PostgresBrokerFactoryTests {
         "connectionString, postgres://db?sslmode=sometimes",
         "connectionString, postgres://db?connect_timeout=soon",
         "connectionString, port=5432",
+        "connectionString, host=db/shop?socketFactory=x",
         "sslRootCert, /no/such/file",
         "connectionString, postgres://db?sslrootcert=system&sslmode=require",
         "connectionString, postgres://db?ssl_min_protocol_version=SSLv3",
@@ -58,9 +58,8 @@ class PostgresBrokerFactoryTests {
 
     @ParameterizedTest
     @CsvSource({
-        "channel_binding, require, sslmode=verify-full",
+        "channel_binding, always, require or prefer",
         "gssencmode, require, sslmode=verify-full",
-        "require_auth, scram-sha-256, sslmode=verify-full",
         "sslcrl, revoked.pem, short lifetime",
         "sslcertmode, require, sslcert",
     })
@@ -72,14 +71,14 @@ class PostgresBrokerFactoryTests {
 
     @ParameterizedTest
     @CsvSource({
-        "host=db, PREFER",
-        "requiressl=1, REQUIRE",
-        "ssl=true, REQUIRE",
-        "sslmode=require, REQUIRE",
-        "sslmode=require sslrootcert=ca.pem, VERIFY_CA",
-        "sslrootcert=system, VERIFY_FULL",
+        "host=db, prefer",
+        "requiressl=1, require",
+        "ssl=true, require",
+        "sslmode=require, require",
+        "sslmode=require sslrootcert=ca.pem, verify-ca",
+        "sslrootcert=system, verify-full",
     })
-    void tls_is_as_strict_as_in_libpq(String parameters, SSLMode expected) {
+    void tls_is_as_strict_as_in_libpq(String parameters, String expected) {
         assertThat(ConnectionParameters.sslMode(ConnectionString.parse(parameters)))
                 .isEqualTo(expected);
     }

@@ -12,7 +12,7 @@ class PostgresMetadataTests {
 
     @ParameterizedTest
     @CsvSource({
-        "0, 0, '', 8, PT5M",
+        "0, 0, '', 4, PT5M",
         "0, 0, pool_max_conns=3 pool_max_conn_idle_time=1m, 3, PT1M",
         "5, 30s, pool_max_conns=3 pool_max_conn_idle_time=1m, 5, PT30S"
     })

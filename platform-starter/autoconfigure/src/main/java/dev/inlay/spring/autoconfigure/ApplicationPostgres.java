@@ -84,14 +84,19 @@ final class ApplicationPostgres {
     @Nullable String findConnectionString() {
         String url = ofJdbc("getJdbcUrl", "jdbc-url", "url");
         if (url != null && url.startsWith(PostgresUrl.JDBC)) {
-            Map<String, String> settings = new LinkedHashMap<>(map("spring.datasource.hikari.data-source-properties"));
-            PostgresUrl.put(settings, "user", ofJdbc("getUsername", "username", "username"));
-            PostgresUrl.put(settings, "password", ofJdbc("getPassword", "password", "password"));
-            PostgresUrl.put(settings, "currentSchema", property("spring.datasource.hikari.schema"));
-            return PostgresUrl.ofJdbc(url, settings);
+            return ofJdbc(url);
         }
         ConnectionFactoryOptions options = r2dbcOptions();
-        return options == null ? null : PostgresUrl.ofR2dbc(options);
+        String ofR2dbc = options == null ? null : PostgresUrl.ofR2dbc(options);
+        return ofR2dbc == null && url != null && PostgresUrl.isOfWrapper(url) ? ofJdbc(url) : ofR2dbc;
+    }
+
+    private String ofJdbc(String url) {
+        Map<String, String> settings = new LinkedHashMap<>(map("spring.datasource.hikari.data-source-properties"));
+        PostgresUrl.put(settings, "user", ofJdbc("getUsername", "username", "username"));
+        PostgresUrl.put(settings, "password", ofJdbc("getPassword", "password", "password"));
+        PostgresUrl.put(settings, "currentSchema", property("spring.datasource.hikari.schema"));
+        return PostgresUrl.ofJdbc(url, settings);
     }
 
     private @Nullable String ofJdbc(String getter, String ofHikari, String name) {

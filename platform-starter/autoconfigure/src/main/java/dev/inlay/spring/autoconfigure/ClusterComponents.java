@@ -22,7 +22,7 @@ record ClusterComponents(Store store, InlayProperties properties) {
 
     /** The one with the members, keys and jobs. */
     ComponentManifest cluster() {
-        return manifest(ComponentHealthCheck.CLUSTER, "cluster", "v1", metadata(4));
+        return manifest(ComponentHealthCheck.CLUSTER, "cluster", "v1", metadata());
     }
 
     List<ComponentManifest> defaults() {
@@ -30,7 +30,7 @@ record ClusterComponents(Store store, InlayProperties properties) {
     }
 
     ComponentManifest stateStore() {
-        Map<String, String> metadata = metadata(4);
+        Map<String, String> metadata = metadata();
         // State is in Dapr's tables and keys, whose prefixes mean something else.
         metadata.remove("tablePrefix");
         metadata.remove("keyPrefix");
@@ -39,13 +39,13 @@ record ClusterComponents(Store store, InlayProperties properties) {
     }
 
     private ComponentManifest broker() {
-        Map<String, String> metadata = metadata(3);
+        Map<String, String> metadata = metadata();
         metadata.remove("keyPrefix");
         return manifest(RuntimePropertiesMapper.DEFAULT_BROKER, "pubsub", "v1", metadata);
     }
 
     private ComponentManifest lockStore() {
-        Map<String, String> metadata = metadata(2);
+        Map<String, String> metadata = metadata();
         metadata.remove("keyPrefix");
         if (store == Store.REDIS) {
             metadata.put(LazyLockStore.FIELD, "true");
@@ -53,11 +53,10 @@ record ClusterComponents(Store store, InlayProperties properties) {
         return manifest(LockBlock.DEFAULT_STORE, "lock", "v1", metadata);
     }
 
-    /** PostgreSQL accepts 100 connections by default, and each instance has four pools besides that of the application. */
-    private Map<String, String> metadata(int maxConnections) {
+    /** The same for all components, so that those of PostgreSQL share one pool. */
+    private Map<String, String> metadata() {
         Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         if (store == Store.POSTGRESQL) {
-            metadata.put("maxConns", Integer.toString(maxConnections));
             metadata.put("connectionMaxIdleTime", "30s");
         }
         metadata.putAll(properties.cluster().metadata());

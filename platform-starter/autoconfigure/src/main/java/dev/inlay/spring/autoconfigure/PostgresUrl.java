@@ -11,16 +11,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the settings of the drivers for JDBC and R2DBC to a connection string of libpq. What only tunes a driver is left out; what
- * protects the connection is kept or refused.
+ * protects the connection is kept or refused. A JDBC URL that needs classes of the application keeps all its settings, since those
+ * classes may read any.
  */
 final class PostgresUrl {
 
     static final String JDBC = "jdbc:postgresql:";
+
+    /** The URL of a driver that wraps PostgreSQL's, as {@code jdbc:aws-wrapper:postgresql://}. Testcontainers' has no address. */
+    private static final Pattern WRAPPER = Pattern.compile("jdbc:(?!tc:)[\\w-]+:postgresql:(?=//)");
+
+    /** The prefix of parameters that the components pass to the JDBC driver. */
+    private static final String OF_THE_DRIVER = "jdbc.";
 
     /** The names in libpq, by those of both drivers. */
     private static final Map<String, String> NAMES = Map.ofEntries(
@@ -46,23 +55,29 @@ final class PostgresUrl {
             Map.entry("gssEncMode", "gssencmode"),
             Map.entry("requireAuth", "require_auth"));
 
-    /** These name classes of the driver, or another way to the server. */
-    private static final List<String> REFUSED = List.of(
+    /** These name classes for the JDBC driver. */
+    private static final List<String> CLASSES = List.of(
             "socketFactory",
             "sslfactory",
             "sslhostnameverifier",
             "sslpasswordcallback",
-            "authenticationPluginClassName",
-            "socket",
-            "sslHostnameVerifier",
-            "sslContextBuilderCustomizer",
-            "service");
+            "authenticationPluginClassName");
+
+    /** These name classes for the R2DBC driver, or another way to the server. */
+    private static final List<String> REFUSED =
+            List.of("socket", "sslHostnameVerifier", "sslContextBuilderCustomizer", "service");
 
     private PostgresUrl() {}
 
+    static boolean isOfWrapper(String jdbcUrl) {
+        return WRAPPER.matcher(jdbcUrl).lookingAt();
+    }
+
     /** @param defaults for what the URL does not have */
     static String ofJdbc(String url, Map<String, String> defaults) {
-        String[] parts = url.substring(JDBC.length()).split("\\?", 2);
+        Matcher wrapper = WRAPPER.matcher(url);
+        String scheme = wrapper.lookingAt() ? wrapper.group() : JDBC;
+        String[] parts = url.substring(scheme.length()).split("\\?", 2);
         Map<String, String> settings = new HashMap<>(defaults);
         for (String parameter : parts.length < 2 ? new String[0] : parts[1].split("&", -1)) {
             String[] pair = parameter.split("=", 2);
@@ -71,10 +86,21 @@ final class PostgresUrl {
         boolean hasHost = parts[0].startsWith("//");
         String[] address = (hasHost ? parts[0].substring(2) : "localhost/" + parts[0].replace("/", "")).split("/", 2);
         put(settings, "database", address.length < 2 ? null : decode(address[1]));
-        if (settings.remove("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory")) {
+        if (settings.getOrDefault("sslmode", "verify-full").equals("verify-full")
+                && settings.remove("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory")) {
             settings.putIfAbsent("sslrootcert", "system");
         }
-        return of(address[0], settings);
+        Map<String, String> ofDriver = new HashMap<>();
+        if (!scheme.equals(JDBC) || CLASSES.stream().anyMatch(settings::containsKey)) {
+            ofDriver.putAll(settings);
+            ofDriver.keySet().removeAll(NAMES.keySet());
+            ofDriver.put("scheme", scheme);
+            if (settings.containsKey("sslpasswordcallback")) {
+                ofDriver.putIfAbsent("sslfactory", "org.postgresql.ssl.LibPQFactory");
+            }
+        }
+        // A socket factory may need no host.
+        return of(address[0].isEmpty() ? "localhost" : address[0], settings, ofDriver);
     }
 
     /** Null for another database. */
@@ -96,7 +122,7 @@ final class PostgresUrl {
         settings.computeIfPresent(
                 "options", (name, all) -> "-c " + all.replace(" ", "\\ ").replace(";", " -c "));
         String port = settings.get("port");
-        return of(settings.getOrDefault("host", "localhost") + (port == null ? "" : ":" + port), settings);
+        return of(settings.getOrDefault("host", "localhost") + (port == null ? "" : ":" + port), settings, Map.of());
     }
 
     /** An option of R2DBC as a URL has it. */
@@ -109,7 +135,7 @@ final class PostgresUrl {
         return value instanceof Enum<?> constant ? constant.name() : value.toString();
     }
 
-    private static String of(String hosts, Map<String, String> settings) {
+    private static String of(String hosts, Map<String, String> settings, Map<String, String> ofDriver) {
         for (String name : REFUSED) {
             if (settings.containsKey(name)) {
                 throw new InvalidComponentException("the application's connection to PostgreSQL has the setting '"
@@ -118,6 +144,7 @@ final class PostgresUrl {
         }
         Map<String, String> translated = new TreeMap<>();
         NAMES.forEach((name, inLibpq) -> put(translated, inLibpq, settings.get(name)));
+        ofDriver.forEach((name, value) -> put(translated, OF_THE_DRIVER + name, value));
         if (Boolean.parseBoolean(settings.get("ssl"))) {
             // Unlike libpq, both drivers then verify the server.
             translated.putIfAbsent("sslmode", "verify-full");

@@ -188,7 +188,7 @@ class ClusterSettingsTests {
                 "inlay.cluster.lease=5 | at least 1s",
                 "spring.datasource.url= | has no PostgreSQL. Set spring.datasource.url",
                 "spring.datasource.url=jdbc:mysql://db.invalid/shop?password=s3cret | begins with 'jdbc:mysql:'",
-                "spring.datasource.url=jdbc:postgresql:shop?socketFactory=s3cret | has the setting 'socketFactory'",
+                "spring.datasource.url=jdbc:postgresql:shop?service=s3cret | has the setting 'service'",
                 "inlay.cluster.store=redis | has no Redis. Set spring.data.redis.host",
                 "inlay.cluster.ssl-bundle=peers | no SSL bundle with this name",
                 "inlay.state.path=shop.db | inlay.state.path keeps the state of actors in a local file",

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.transaction;
 
+import dev.inlay.internal.sql.Row;
 import dev.inlay.spring.outbox.JdbcDatabase;
 import dev.inlay.state.internal.SqlTransaction;
 import dev.inlay.time.BlockingCalls;
@@ -46,7 +47,7 @@ final class BlockingJdbcTransaction implements SqlTransaction {
     }
 
     @Override
-    public Mono<Long> update(String sql, @Nullable Object[] parameters) {
+    public Mono<Long> update(String sql, @Nullable Object... parameters) {
         return execute(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(withMarkers(sql))) {
                 bind(statement, sql, parameters);
@@ -56,7 +57,7 @@ final class BlockingJdbcTransaction implements SqlTransaction {
     }
 
     @Override
-    public <T> Mono<List<T>> query(String sql, @Nullable Object[] parameters, Function<Row, T> read) {
+    public <T> Mono<List<T>> query(String sql, Function<Row, T> read, @Nullable Object... parameters) {
         return execute(connection -> {
             if (parameters.length == 0) {
                 // Its literals may contain what looks like a parameter.

@@ -1,11 +1,14 @@
 package dev.inlay.spring.internal.transaction;
 
+import dev.inlay.internal.sql.Row;
 import dev.inlay.spring.outbox.R2dbcDatabase;
 import dev.inlay.state.internal.SqlTransaction;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.Readable;
 import io.r2dbc.spi.Result;
 import io.r2dbc.spi.Statement;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +28,14 @@ record R2dbcTransaction(DatabaseClient client, Mono<String> product) implements 
     }
 
     @Override
-    public Mono<Long> update(String sql, @Nullable Object[] parameters) {
+    public Mono<Long> update(String sql, @Nullable Object... parameters) {
         return client.inConnection(connection -> execute(connection, sql, parameters)
                 .concatMap(Result::getRowsUpdated)
                 .reduce(0L, Long::sum));
     }
 
     @Override
-    public <T> Mono<List<T>> query(String sql, @Nullable Object[] parameters, Function<Row, T> read) {
+    public <T> Mono<List<T>> query(String sql, Function<Row, T> read, @Nullable Object... parameters) {
         return client.inConnection(connection -> execute(connection, sql, parameters)
                 .concatMap(result -> result.map(row -> read.apply(new ReadableRow(row))))
                 .collectList());
@@ -50,6 +53,13 @@ record R2dbcTransaction(DatabaseClient client, Mono<String> product) implements 
             Object value = parameters[index];
             if (value == null) {
                 statement.bindNull(index, String.class);
+            } else if (value instanceof byte[][] arrays) {
+                // The driver would take them for a matrix of bytes. The statements cast these texts.
+                statement.bind(
+                        index,
+                        Arrays.stream(arrays)
+                                .map(bytes -> "\\x" + HexFormat.of().formatHex(bytes))
+                                .toArray(String[]::new));
             } else {
                 statement.bind(index, value);
             }

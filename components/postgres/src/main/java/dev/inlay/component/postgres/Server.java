@@ -1,0 +1,122 @@
+package dev.inlay.component.postgres;
+
+import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.BlockingMigrator;
+import dev.inlay.internal.sql.ConnectionPool;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.SessionSetup;
+import dev.inlay.internal.sql.SqlDialect;
+import dev.inlay.internal.sql.SqlFormat;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** One component's access to PostgreSQL. Connects when there is something to do. Calls fail with {@link DatabaseException}. */
+final class Server {
+
+    private static final SqlDialect DIALECT = SqlDialect.postgresql(5317500600002L);
+
+    private final SharedPools.Share share;
+    private final Map<String, String> ofUser;
+    private final String user;
+    private final Duration timeout;
+    private final TimeSource time;
+    private final Database unchanged;
+
+    /**
+     * @param ofUser the server's settings in the connection string
+     * @param timeout for each call
+     */
+    Server(SharedPools.Share share, Map<String, String> ofUser, String user, Duration timeout, TimeSource time) {
+        this.share = share;
+        this.ofUser = ofUser;
+        this.user = user;
+        this.timeout = timeout;
+        this.time = time;
+        this.unchanged = new Database(share.pool(), SessionSetup.NONE, timeout);
+    }
+
+    /** For statements that need these settings of the server. */
+    Database database(Map<String, String> settings) {
+        return new Database(share.pool(), new SessionSettings(share.connector(), ofUser, settings), timeout);
+    }
+
+    /** The same on one more connection, which no other work can occupy. The caller closes its pool. */
+    Database reserve(Map<String, String> settings) {
+        ConnectionPool reserved = new ConnectionPool("inlay-postgres-lease", share.connector(), 1, Duration.ZERO, time);
+        return new Database(reserved, new SessionSettings(share.connector(), ofUser, settings), timeout);
+    }
+
+    /** For work that takes the session as it is, and behind a pooler executes {@link #transactionSettings} itself. */
+    Database unchanged() {
+        return unchanged;
+    }
+
+    /** The statement that gives a transaction behind a pooler the settings of the connection string. */
+    String transactionSettings() {
+        return ServerSettings.statement(ofUser, true);
+    }
+
+    /** Whether the connections lead to a pooler. Known once there is one. */
+    boolean isPooled() {
+        return share.connector().isPooled();
+    }
+
+    String address() {
+        return share.connector().address();
+    }
+
+    /** Fails unless the server accepts writes. */
+    Mono<Void> ping() {
+        return unchanged.read(PostgresConnector::checkWritable).then();
+    }
+
+    /** See {@link ChannelListener#listen}. */
+    Flux<String> listen(String channel, Runnable whenListening) {
+        return new ChannelListener(share.connector(), timeout, time)
+                .listen(channel, whenListening)
+                // The other connections lead to the same server.
+                .onErrorResume(
+                        ChannelListener.LostException.class,
+                        lost -> share.pool().evictAll().then(Mono.error(lost.failure)));
+    }
+
+    /**
+     * Creates or migrates tables. Fails with the missing statements if the user has no right to execute them.
+     *
+     * @param locks statements that keep other programs from migrating at the same time
+     * @param tables those that the user must be granted
+     */
+    Mono<Void> migrate(SqlFormat format, List<String> locks, String tables) {
+        SqlDialect dialect = new SqlDialect(
+                DIALECT.countTables(),
+                Stream.concat(DIALECT.begin().stream(), locks.stream()).toList());
+        Database database = database(Map.of());
+        Mono<Void> migration = database.run(0, session -> {
+            new BlockingMigrator(session.connection(), dialect, format).migrate();
+            return null;
+        });
+        return database.read(session -> new BlockingMigrator(session.connection(), dialect, format).version())
+                .filter(found -> found < format.version())
+                .flatMap(found -> migration.onErrorMap(
+                        DatabaseException.class,
+                        error -> error.has(DatabaseException.NO_RIGHT)
+                                ? error.withAdvice(advice(format.statementsAfter(found), tables))
+                                : error))
+                .onErrorMap(NewerFormatException.class, newer -> DatabaseException.of(address(), newer));
+    }
+
+    private String advice(List<String> statements, String tables) {
+        return "expected: the right to create tables, or that an administrator executes these statements:\n"
+                + String.join(";\n", statements) + ";\ngrant select, insert, update, delete on " + tables + " to \""
+                + user + "\";\n";
+    }
+
+    Mono<Void> close() {
+        return share.release();
+    }
+}

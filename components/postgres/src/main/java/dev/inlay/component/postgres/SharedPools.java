@@ -1,0 +1,82 @@
+package dev.inlay.component.postgres;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.sql.ConnectionPool;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+
+/** Gives the components of one runtime that connect in the same way the same pool, which is closed with the last of them. Thread-safe. */
+final class SharedPools {
+
+    /** Guarded by itself. By identity, because two runtimes in one JVM may have equal ones, and must not wait for each other. */
+    private static final Map<AppIdentity, Map<Key, Shared>> BY_RUNTIME = new IdentityHashMap<>();
+
+    /** @param settings by their names in libpq */
+    record Key(Map<String, String> settings, int size, Duration maxIdleTime, boolean isCaching) {
+
+        /** The settings contain the password. */
+        @Override
+        public String toString() {
+            return "the key of a pool";
+        }
+    }
+
+    /**
+     * One component's use of a pool.
+     *
+     * @param release ends it; idempotent
+     */
+    record Share(PostgresConnector connector, ConnectionPool pool, Mono<Void> release) {
+
+        /** Of a pool that nobody else uses. */
+        static Share exclusive(PostgresConnector connector, ConnectionPool pool) {
+            return new Share(connector, pool, pool.close());
+        }
+    }
+
+    private static final class Shared {
+
+        final Share whole;
+        int users;
+
+        Shared(Share whole) {
+            this.whole = whole;
+        }
+    }
+
+    private SharedPools() {}
+
+    static Share acquire(AppIdentity runtime, Key key, Supplier<Share> create) {
+        // Not under the lock: it may read files, or fail. An unused pool has neither threads nor connections.
+        Share fresh = create.get();
+        Shared shared;
+        synchronized (BY_RUNTIME) {
+            shared = BY_RUNTIME
+                    .computeIfAbsent(runtime, first -> new HashMap<>())
+                    .computeIfAbsent(key, first -> new Shared(fresh));
+            shared.users++;
+        }
+        Mono<Void> release = Mono.defer(() -> leave(runtime, key, shared) ? shared.whole.release() : Mono.empty());
+        return new Share(shared.whole.connector(), shared.whole.pool(), release.cache());
+    }
+
+    /** Whether that was the last user. */
+    private static boolean leave(AppIdentity runtime, Key key, Shared shared) {
+        synchronized (BY_RUNTIME) {
+            if (--shared.users > 0) {
+                return false;
+            }
+            Map<Key, Shared> pools = Objects.requireNonNull(BY_RUNTIME.get(runtime));
+            pools.remove(key);
+            if (pools.isEmpty()) {
+                BY_RUNTIME.remove(runtime);
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.inlay.component.postgres.internal;
+
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.identity.Pem;
+import dev.inlay.internal.file.TextFiles;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Properties;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.postgresql.ssl.WrappedFactory;
+
+/**
+ * TLS with the parameters and files of libpq. The driver's own factory reads few formats of keys, and does not know the JVM's
+ * certificates. The driver instantiates it for each connection, so files can be replaced, and checks the server's name itself.
+ */
+public final class PostgresTlsFactory extends WrappedFactory {
+
+    /** What it reads, beside {@code sslmode}. */
+    public static final List<String> PARAMETERS = List.of(
+            "sslrootcert",
+            "sslcert",
+            "sslkey",
+            "sslpassword",
+            "sslsni",
+            "ssl_min_protocol_version",
+            "ssl_max_protocol_version");
+
+    private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
+
+    private final Properties properties;
+
+    public PostgresTlsFactory(Properties properties) throws IOException {
+        this.properties = properties;
+        this.factory = ((JdkSslContext) builder(properties).build()).context().getSocketFactory();
+    }
+
+    /**
+     * Reads the files.
+     *
+     * @return false if the key is in a binary format, DER or PKCS#12, which the driver's own factory reads
+     * @throws IllegalArgumentException if a value is invalid, or a file is missing
+     */
+    public static boolean check(Properties properties) {
+        protocols(properties);
+        if (properties.containsKey("sslkey") && !text(properties, "sslkey").contains("-----BEGIN")) {
+            return false;
+        }
+        if (properties.containsKey("sslkey") || hasRootFile(properties)) {
+            builder(properties);
+        }
+        return true;
+    }
+
+    private static boolean hasRootFile(Properties properties) {
+        return !properties.getProperty("sslrootcert", "system").equals("system");
+    }
+
+    private static SslContextBuilder builder(Properties properties) {
+        SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+        if (hasRootFile(properties)) {
+            builder.trustManager(certificates(properties, "sslrootcert"));
+        }
+        if (!properties.getProperty("sslmode", "verify-full").startsWith("verify")) {
+            builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+        }
+        if (properties.containsKey("sslcert") && properties.containsKey("sslkey")) {
+            String key = text(properties, "sslkey");
+            // Netty decrypts keys, but reads only PKCS#8.
+            if (key.contains("BEGIN RSA PRIVATE KEY") || key.contains("BEGIN EC PRIVATE KEY")) {
+                builder.keyManager(Pem.privateKey(key), certificates(properties, "sslcert"));
+            } else {
+                builder.keyManager(
+                        stream(text(properties, "sslcert")), stream(key), properties.getProperty("sslpassword"));
+            }
+        }
+        return builder;
+    }
+
+    private static List<X509Certificate> certificates(Properties properties, String parameter) {
+        List<X509Certificate> certificates = Pem.certificates(text(properties, parameter));
+        if (certificates.isEmpty()) {
+            throw new IllegalArgumentException(parameter + " has no certificate (expected: a PEM file)");
+        }
+        return certificates;
+    }
+
+    private static InputStream stream(String text) {
+        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** From the file system, or else from the class path. */
+    private static String text(Properties properties, String parameter) {
+        String file = properties.getProperty(parameter, "");
+        try (InputStream resource = Files.exists(Path.of(file))
+                ? null
+                : PostgresTlsFactory.class.getClassLoader().getResourceAsStream(file)) {
+            return TextFiles.decodeLeniently(
+                    resource == null ? Files.readAllBytes(Path.of(file)) : resource.readAllBytes());
+        } catch (IOException e) {
+            throw new IllegalArgumentException(parameter + " cannot be read: " + ErrorMessages.of(e), e);
+        }
+    }
+
+    private static List<String> protocols(Properties properties) {
+        int min = VERSIONS.indexOf(properties.getProperty("ssl_min_protocol_version", "TLSv1.2"));
+        int max = VERSIONS.indexOf(properties.getProperty("ssl_max_protocol_version", "TLSv1.3"));
+        if (min < 0 || max < min) {
+            throw new IllegalArgumentException("ssl_min_protocol_version and ssl_max_protocol_version allow no version"
+                    + " (expected: TLSv1.2 or TLSv1.3)");
+        }
+        return VERSIONS.subList(min, max + 1);
+    }
+
+    @Override
+    public Socket createSocket(Socket plain, String host, int port, boolean closesPlain) throws IOException {
+        SSLSocket socket = (SSLSocket) super.createSocket(plain, host, port, closesPlain);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setProtocols(protocols(properties).toArray(String[]::new));
+        if ("0".equals(properties.getProperty("sslsni"))) {
+            parameters.setServerNames(List.of());
+        }
+        socket.setSSLParameters(parameters);
+        return properties.containsKey(PostgresSocketFactory.KEEPS_TIME_ZONE) ? new FilteredTlsSocket(socket) : socket;
+    }
+}

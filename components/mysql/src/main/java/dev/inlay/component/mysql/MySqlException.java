@@ -4,6 +4,7 @@ import dev.inlay.component.PermanentFailure;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.sql.Connector.Fault;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.sql.SQLException;
@@ -31,17 +32,29 @@ final class MySqlException extends InlayException implements PermanentFailure {
     private static final int INVALID_TIME = 1292;
 
     private final int code;
-    private final boolean isOfConnecting;
-    private final boolean isDisconnected;
+    private final Fault fault;
+    private final boolean isBeforeWork;
 
-    /** @param isOfConnecting whether no statement of the work has been sent */
-    MySqlException(String address, SQLException cause, boolean isOfConnecting) {
+    /** @param isBeforeWork whether no statement of the work has been sent */
+    MySqlException(String address, SQLException cause, boolean isBeforeWork) {
         super(CommonError.INTERNAL, "MySQL at " + address + ": " + reason(cause), cause);
         this.code = cause.getErrorCode();
-        this.isOfConnecting = isOfConnecting;
-        this.isDisconnected = String.valueOf(cause.getSQLState()).startsWith("08")
-                || ErrorMessages.rootCause(cause) instanceof IOException
+        this.fault = classify(cause);
+        this.isBeforeWork = isBeforeWork;
+    }
+
+    static Fault classify(SQLException error) {
+        int code = error.getErrorCode();
+        if (code == DEADLOCK) {
+            return Fault.DEADLOCK;
+        }
+        if (NOT_WRITABLE.contains(code)) {
+            return Fault.READ_ONLY;
+        }
+        boolean isDisconnected = String.valueOf(error.getSQLState()).startsWith("08")
+                || ErrorMessages.rootCause(error) instanceof IOException
                 || DISCONNECTED.contains(code);
+        return isDisconnected ? Fault.DISCONNECTED : Fault.OTHER;
     }
 
     private static String reason(SQLException cause) {
@@ -63,27 +76,14 @@ final class MySqlException extends InlayException implements PermanentFailure {
         return error.getErrorCode() == INVALID_TIME;
     }
 
-    boolean isDeadlock() {
-        return code == DEADLOCK;
-    }
-
-    boolean isReadOnly() {
-        return NOT_WRITABLE.contains(code);
-    }
-
-    /** Whether other connections to the same server are of no use either. */
-    boolean isOfServer() {
-        return isDisconnected || isReadOnly();
-    }
-
     /** Whether the work has certainly changed nothing, and may succeed later. */
     boolean isWithoutEffect() {
-        return isOfConnecting || isReadOnly() || isDeadlock() || code == LOCK_TIMEOUT;
+        return isBeforeWork || fault == Fault.READ_ONLY || fault == Fault.DEADLOCK || code == LOCK_TIMEOUT;
     }
 
     @Override
     public boolean isRetryable() {
-        return isDisconnected || isWithoutEffect();
+        return fault == Fault.DISCONNECTED || isWithoutEffect();
     }
 
     @Override

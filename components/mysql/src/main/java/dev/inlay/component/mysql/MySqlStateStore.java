@@ -6,7 +6,9 @@ import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
@@ -86,8 +88,8 @@ final class MySqlStateStore implements StateStore {
 
     @Override
     public Mono<Void> ping() {
-        return database.read(0, session -> {
-                    session.checkWritable();
+        return database.read(session -> {
+                    MySqlConnector.checkWritable(session);
                     return true;
                 })
                 .then();
@@ -100,7 +102,7 @@ final class MySqlStateStore implements StateStore {
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(database.close());
+        return Mono.fromRunnable(cleanup::dispose).then(database.pool().close());
     }
 
     @Override
@@ -134,8 +136,10 @@ final class MySqlStateStore implements StateStore {
                         : Flux.fromIterable(keys).flatMap(key -> result(key, get(new StoreGet(key))), parallelism));
     }
 
-    private Mono<StoreGetResult> result(StateTable.Row row) {
-        return result(row.key(), row.column() == null ? get(new StoreGet(row.key())) : Mono.fromCallable(row::stored));
+    private Mono<StoreGetResult> result(StateTable.Entry entry) {
+        return result(
+                entry.key(),
+                entry.column() == null ? get(new StoreGet(entry.key())) : Mono.fromCallable(entry::stored));
     }
 
     private static Mono<StoreGetResult> result(String key, Mono<StoredValue> read) {
@@ -191,7 +195,7 @@ final class MySqlStateStore implements StateStore {
     }
 
     private Mono<Void> write(ErrorCode code, List<StoreOperation> operations, List<ExpectedValue> expected) {
-        Session.Work<Boolean> work = session -> {
+        Work<Boolean> work = session -> {
             for (ExpectedValue each : expected) {
                 table().require(session, each);
             }
@@ -202,7 +206,7 @@ final class MySqlStateStore implements StateStore {
         };
         long bytes = operations.stream().mapToLong(MySqlStateStore::sizeOf).sum();
         boolean isOneStatement = expected.isEmpty() && operations.size() < 2;
-        return reported(code, isOneStatement ? database.run(bytes, work) : database.inTransaction(bytes, work))
+        return reported(code, isOneStatement ? database.run(bytes, work) : database.transaction(bytes, work))
                 .then();
     }
 

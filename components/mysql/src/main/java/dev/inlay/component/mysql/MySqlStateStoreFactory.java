@@ -6,6 +6,10 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ConnectionPool;
+import dev.inlay.internal.sql.Connector;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.SessionSetup;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +20,7 @@ public final class MySqlStateStoreFactory implements ComponentFactory {
 
     private static final String DEFAULT_SCHEMA = "dapr_state_store";
     private static final int DEFAULT_TIMEOUT_SECONDS = 20;
+    private static final int CONNECTIONS = 8;
 
     @Override
     public String type() {
@@ -44,7 +49,7 @@ public final class MySqlStateStoreFactory implements ComponentFactory {
         StateSchema tables = new StateSchema(
                 checked("tableName", metadata.get("tableName")),
                 checked("metadataTableName", metadata.get("metadataTableName")));
-        Connector connector = new Connector(settings, schema(dsn, metadata.find("schemaName")));
+        Connector connector = new MySqlConnector(settings, schema(dsn, metadata.find("schemaName")), timeout);
         if (!settings.ignored().isEmpty()) {
             LoggerFactory.getLogger(MySqlStateStoreFactory.class)
                     .warn(
@@ -52,9 +57,11 @@ public final class MySqlStateStoreFactory implements ComponentFactory {
                             context.name(),
                             String.join(", ", settings.ignored()));
         }
+        ConnectionPool pool =
+                new ConnectionPool("inlay-" + context.name(), connector, CONNECTIONS, Duration.ZERO, context.time());
         return new MySqlStateStore(
                 context,
-                new Database(context.name(), connector, timeout, context.time()),
+                new Database(pool, SessionSetup.NONE, timeout),
                 tables,
                 metadata.duration("cleanupInterval", Duration.ofHours(1)));
     }

@@ -2,6 +2,7 @@ package dev.inlay.component.mysql;
 
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.BlockingMigrator;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
@@ -66,7 +67,7 @@ record StateSchema(String table, String metadataTable) {
         List<String> names = session.query(
                 "SELECT collation_name FROM information_schema.collations"
                         + " WHERE collation_name IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin') ORDER BY 1 DESC",
-                row -> row.getString(1));
+                row -> row.require(0, String.class));
         return names.isEmpty() ? "utf8mb4_bin" : names.get(0);
     }
 
@@ -86,7 +87,7 @@ record StateSchema(String table, String metadataTable) {
         List<String> engines = session.query(
                 "SELECT engine FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?"
                         + " AND engine IN ('MyISAM', 'Aria', 'MEMORY')",
-                row -> row.getString(1),
+                row -> row.require(0, String.class),
                 table);
         if (!engines.isEmpty()) {
             throw new InvalidComponentException("the table " + table + " has the engine " + engines.get(0)
@@ -97,9 +98,14 @@ record StateSchema(String table, String metadataTable) {
     private Columns columns(Session session, String exactKeys) throws SQLException {
         Map<String, Column> columns = new HashMap<>();
         for (Column each : session.query(
-                "SELECT LOWER(column_name), data_type, character_maximum_length, COALESCE(collation_name, '')"
+                "SELECT LOWER(column_name), data_type, COALESCE(character_maximum_length, 0),"
+                        + " COALESCE(collation_name, '')"
                         + " FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = ?",
-                row -> new Column(row.getString(1), row.getString(2), row.getLong(3), row.getString(4)),
+                row -> new Column(
+                        row.require(0, String.class),
+                        row.require(1, String.class),
+                        row.require(2, Long.class),
+                        row.require(3, String.class)),
                 table)) {
             columns.put(each.name(), each);
         }

@@ -1,6 +1,8 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.error.StateError;
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -9,7 +11,6 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ final class StateTable {
     private final String insertIfAbsent;
 
     /** @param column null if the value is too large for a page */
-    record Row(
+    record Entry(
             String key,
             @Nullable ValueColumn column,
             String etag,
@@ -92,33 +93,33 @@ final class StateTable {
     }
 
     /** The row of a key, if it has one. */
-    List<Row> select(Session session, String key) throws SQLException {
+    List<Entry> select(Session session, String key) throws SQLException {
         return find(session, select, key);
     }
 
     /** The rows of some keys; empty if one of the keys has characters that the table cannot compare. */
-    Optional<List<Row>> selectAll(Session session, List<String> keys) throws SQLException {
+    Optional<List<Entry>> selectAll(Session session, List<String> keys) throws SQLException {
         String sql = "SELECT IF(LENGTH(value) <= " + MAX_VALUE_IN_PAGE + ", value, NULL), " + OTHER_COLUMNS + " FROM "
                 + table + " WHERE id IN (" + String.join(", ", Collections.nCopies(keys.size(), "?")) + ") AND "
                 + IS_LIVE;
         Set<String> wanted = Set.copyOf(keys);
         try {
-            return Optional.of(session.query(sql, StateTable::row, keys.toArray()).stream()
-                    .filter(row -> wanted.contains(row.key()))
+            return Optional.of(session.query(sql, StateTable::entry, keys.toArray()).stream()
+                    .filter(entry -> wanted.contains(entry.key()))
                     .toList());
         } catch (SQLException e) {
             return noneIfAboutCharacters(e, Optional.empty());
         }
     }
 
-    private static Row row(ResultSet row) throws SQLException {
-        String value = row.getString(1);
-        long expiry = row.getLong(4);
-        return new Row(
-                row.getString(5),
-                value == null ? null : new ValueColumn(value, row.getBoolean(2)),
-                row.getString(3),
-                expiry == 0 ? null : Instant.ofEpochSecond(expiry));
+    private static Entry entry(Row row) {
+        String value = row.get(0, String.class);
+        Long expiry = row.get(3, Long.class);
+        return new Entry(
+                row.require(4, String.class),
+                value == null ? null : new ValueColumn(value, Boolean.TRUE.equals(row.get(1, Boolean.class))),
+                row.require(2, String.class),
+                expiry == null || expiry == 0 ? null : Instant.ofEpochSecond(expiry));
     }
 
     /** Whether keys with the same beginning are neighbours in the index. */
@@ -137,7 +138,7 @@ final class StateTable {
         String sql = "SELECT id FROM " + table + " WHERE (? IS NULL OR id BETWEEN ? AND ?) AND (? IS NULL OR id > ?)"
                 + " AND CONVERT(id USING utf8mb4) COLLATE utf8mb4_bin LIKE ? AND " + IS_LIVE + " ORDER BY id LIMIT "
                 + PAGE_ROWS;
-        return session.query(sql, row -> row.getString(1), first, first, last, after, after, pattern);
+        return session.query(sql, row -> row.require(0, String.class), first, first, last, after, after, pattern);
     }
 
     /** Whether the key is short enough to have a row. */
@@ -155,7 +156,7 @@ final class StateTable {
         if (expected.value() == null) {
             lockEvenIfAbsent(session, key);
         }
-        List<Row> rows = find(session, select + " FOR UPDATE", key);
+        List<Entry> rows = find(session, select + " FOR UPDATE", key);
         if (!expected.matches(rows.isEmpty() ? null : rows.get(0).stored())) {
             throw new UnexpectedValueException(expected);
         }
@@ -190,9 +191,10 @@ final class StateTable {
         checkLength(key);
         ValueColumn value = ValueColumn.of(set.value(), columns.parsesJson());
         long bytes = value.sentBytes() + STATEMENT_BYTES;
-        if (bytes > session.maxPacket()) {
+        long maxPacket = PacketLimit.of(session).bytes();
+        if (bytes > maxPacket) {
             throw refused("the value of key " + key + " needs a statement of " + bytes + " bytes (expected: at most "
-                    + session.maxPacket() + ", or a higher max_allowed_packet)");
+                    + maxPacket + ", or a higher max_allowed_packet)");
         }
         Duration ttl = set.ttl();
         // The column has whole seconds, and the present one has begun.
@@ -215,7 +217,9 @@ final class StateTable {
     }
 
     private boolean hasSimilarKey(Session session, String key) throws SQLException {
-        return session.query("SELECT id FROM " + table + " WHERE id = ?", row -> row.getString(1), key).stream()
+        return session
+                .query("SELECT id FROM " + table + " WHERE id = ?", row -> row.require(0, String.class), key)
+                .stream()
                 .anyMatch(stored -> !stored.equals(key));
     }
 
@@ -262,9 +266,9 @@ final class StateTable {
         return session.update("DELETE FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + PAGE_ROWS) == PAGE_ROWS;
     }
 
-    private static List<Row> find(Session session, String sql, String key) throws SQLException {
+    private static List<Entry> find(Session session, String sql, String key) throws SQLException {
         try {
-            return session.query(sql, StateTable::row, key, key);
+            return session.query(sql, StateTable::entry, key, key);
         } catch (SQLException e) {
             return noneIfAboutCharacters(e, List.of());
         }

@@ -3,20 +3,23 @@ package dev.inlay.component.mysql;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.file.TextFiles;
+import dev.inlay.internal.sql.Connector;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.time.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import org.mariadb.jdbc.Driver;
 
 /** Opens connections, whose sessions are the same whatever the server's defaults are. Blocks. */
-final class Connector {
+final class MySqlConnector implements Connector {
 
     private static final String AUTHENTICATION = "mysql_native_password,caching_sha2_password,client_ed25519,parsec";
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
@@ -27,54 +30,76 @@ final class Connector {
 
     private final ConnectionSettings settings;
     private final String schema;
+    private final Duration timeout;
 
-    Connector(ConnectionSettings settings, String schema) {
+    /** @param timeout that of a call, for messages */
+    MySqlConnector(ConnectionSettings settings, String schema, Duration timeout) {
         this.settings = settings;
         this.schema = schema;
+        this.timeout = timeout;
     }
 
-    String address() {
+    @Override
+    public String address() {
         return settings.dsn() + "/" + schema;
     }
 
     /** Fails if the server is read-only. Creates the schema if there is none. */
-    Session open() throws SQLException {
-        Connection connection = connect();
-        try (Statement statement = connection.createStatement()) {
+    @Override
+    public Session open() throws SQLException {
+        Session session = new Session(connect());
+        try {
             // Otherwise a statement would go on waiting for a lock after its caller has given up.
-            statement.execute(
+            session.execute(
                     "SET innodb_lock_wait_timeout = " + (settings.readTimeout().toSeconds() + 1));
             for (String variable : settings.variables()) {
-                statement.execute("SET " + variable);
+                session.execute("SET " + variable);
             }
-            statement.execute(SESSION);
+            session.execute(SESSION);
             // Repeatable read locks the gaps between keys, so that writers of new keys deadlock.
-            statement.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
-            Session session = new Session(connection, Math.min(settings.maxPacket(), maxPacket(statement)));
-            session.checkWritable();
-            useSchema(statement);
+            session.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            long maxPacket = session.query("SELECT @@max_allowed_packet", row -> row.require(0, Long.class))
+                    .get(0);
+            session.markAs(new PacketLimit(Math.min(settings.maxPacket(), maxPacket)));
+            checkWritable(session);
+            useSchema(session);
             return session;
         } catch (SQLException | RuntimeException e) {
-            connection.close();
+            session.close();
             throw e;
         }
     }
 
-    private static long maxPacket(Statement statement) throws SQLException {
-        try (ResultSet row = statement.executeQuery("SELECT @@max_allowed_packet")) {
-            row.next();
-            return row.getLong(1);
+    /** Fails as a write would on a read-only server. Amazon Aurora marks its replicas by the second variable. */
+    static void checkWritable(Session session) throws SQLException {
+        List<String> flags = session.query(
+                "SELECT CONCAT(@@global.read_only, ' ', @@global.innodb_read_only)",
+                row -> row.require(0, String.class));
+        if (!flags.get(0).matches("(0|OFF) (0|OFF)")) {
+            throw MySqlException.readOnly();
         }
     }
 
-    private void useSchema(Statement statement) throws SQLException {
-        try (ResultSet found = statement.executeQuery(
-                "SELECT 1 FROM information_schema.schemata WHERE schema_name = '" + schema + "'")) {
-            if (!found.next()) {
-                statement.execute("CREATE DATABASE IF NOT EXISTS `" + schema + "`");
-            }
+    private void useSchema(Session session) throws SQLException {
+        if (session.query("SELECT 1 FROM information_schema.schemata WHERE schema_name = ?", row -> true, schema)
+                .isEmpty()) {
+            session.execute("CREATE DATABASE IF NOT EXISTS `" + schema + "`");
         }
-        statement.execute("USE `" + schema + "`");
+        session.execute("USE `" + schema + "`");
+    }
+
+    @Override
+    public Fault classify(SQLException error) {
+        return MySqlException.classify(error);
+    }
+
+    @Override
+    public MySqlException failure(SQLException error, boolean isBeforeWork) {
+        boolean isCallTimeout = error instanceof SQLTimeoutException && "08006".equals(error.getSQLState());
+        SQLException cause = isCallTimeout
+                ? new SQLException("no response within " + Durations.format(timeout) + " (timeoutInSeconds)", "08S01")
+                : error;
+        return new MySqlException(address(), cause, isBeforeWork);
     }
 
     private Connection connect() throws SQLException {

@@ -5,6 +5,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.BlockingMigrator;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -126,7 +126,7 @@ public final class SqliteDatabase {
         Connection connection = null;
         try {
             connection = config.createConnection("jdbc:sqlite:" + address.uri());
-            configure(connection);
+            configure(new Session(connection));
             return connection;
         } catch (SQLException e) {
             closeQuietly(connection);
@@ -166,18 +166,16 @@ public final class SqliteDatabase {
                 steps.stream().map(List::of).toList());
     }
 
-    private void configure(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            if (!address.readOnly()) {
-                statement.execute("PRAGMA journal_mode=" + journalMode());
-                statement.execute("PRAGMA synchronous=FULL");
-            }
-            for (String pragma : address.pragmas()) {
-                statement.execute("PRAGMA " + pragma);
-            }
-            // The first thing that reads the file: one that is no database is found out here, not by the first request.
-            statement.execute("SELECT count(*) FROM sqlite_master");
+    private void configure(Session session) throws SQLException {
+        if (!address.readOnly()) {
+            session.execute("PRAGMA journal_mode=" + journalMode());
+            session.execute("PRAGMA synchronous=FULL");
         }
+        for (String pragma : address.pragmas()) {
+            session.execute("PRAGMA " + pragma);
+        }
+        // The first thing that reads the file: one that is no database is found out here, not by the first request.
+        session.execute("SELECT count(*) FROM sqlite_master");
     }
 
     private String journalMode() {

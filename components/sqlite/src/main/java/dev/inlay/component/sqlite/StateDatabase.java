@@ -153,7 +153,7 @@ final class StateDatabase {
     /**
      * Deletes expired rows, unless another process has done so within this interval. Returns the number of rows, or -1.
      */
-    Mono<Integer> cleanUp(Duration interval) {
+    Mono<Long> cleanUp(Duration interval) {
         return on(writer, () -> writing.cleanUp(time.now(), interval));
     }
 

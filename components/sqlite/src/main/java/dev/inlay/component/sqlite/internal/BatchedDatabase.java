@@ -4,11 +4,11 @@ import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.SqliteFailures;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.concurrent.RolledBackException;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -40,17 +40,12 @@ public final class BatchedDatabase {
     /** Cached, because a second call could find the thread alive and have its task rejected a moment later. */
     private final Mono<Void> closed = Mono.defer(this::closeOnce).cache();
 
-    private @Nullable Connection connection;
+    private @Nullable Session session;
     private volatile long lastEnd;
-
-    /** Work with the connection. */
-    public interface Work<T> {
-        @Nullable T run(Connection connection) throws SQLException;
-    }
 
     /** Work without a result. */
     public interface Update {
-        void run(Connection connection) throws SQLException;
+        void run(Session session) throws SQLException;
     }
 
     private static final class Part<T> {
@@ -66,8 +61,8 @@ public final class BatchedDatabase {
             this.bytes = PART_BYTES + contentBytes;
         }
 
-        void run(Connection connection) throws SQLException {
-            result = work.run(connection);
+        void run(Session session) throws SQLException {
+            result = work.run(session);
         }
     }
 
@@ -85,19 +80,19 @@ public final class BatchedDatabase {
     /** @param purpose for the message of a failed migration */
     public Mono<Void> open(String purpose, Update migration) {
         return Mono.<Void>fromRunnable(() -> {
-                    if (connection == null) {
+                    if (session == null) {
                         database.prepareFolder();
-                        Connection opened = database.open();
+                        Session opened = Session.withStatementCache(database.open());
                         try {
                             migration.run(opened);
                         } catch (SQLException e) {
-                            SqliteDatabase.closeQuietly(opened);
+                            opened.close();
                             throw new IllegalStateException(
                                     database.address().displayName() + " cannot be used for " + purpose + ": "
                                             + e.getMessage(),
                                     e);
                         }
-                        connection = opened;
+                        session = opened;
                     }
                 })
                 .subscribeOn(thread);
@@ -115,8 +110,8 @@ public final class BatchedDatabase {
 
     /** The same for work that holds content of this size. */
     public Mono<Void> update(long contentBytes, Update update) {
-        Work<Void> work = connection -> {
-            update.run(connection);
+        Work<Void> work = session -> {
+            update.run(session);
             return null;
         };
         return submit(work, true, contentBytes);
@@ -137,16 +132,16 @@ public final class BatchedDatabase {
     private Mono<Void> runAll(List<Part<?>> parts) throws Exception {
         boolean hasBegun = false;
         try {
-            Connection open = connection;
+            Session open = session;
             if (open == null) {
                 throw new IllegalStateException(database.address().displayName() + " is closed");
             }
-            execute(open, parts.stream().anyMatch(part -> part.writes) ? "BEGIN IMMEDIATE" : "BEGIN");
+            open.execute(parts.stream().anyMatch(part -> part.writes) ? "BEGIN IMMEDIATE" : "BEGIN");
             hasBegun = true;
             for (Part<?> part : parts) {
                 part.run(open);
             }
-            execute(open, "COMMIT");
+            open.execute("COMMIT");
             return Mono.empty();
         } catch (SQLException | RuntimeException | Error e) {
             rollBack();
@@ -159,19 +154,13 @@ public final class BatchedDatabase {
     }
 
     private void rollBack() {
-        Connection open = connection;
+        Session open = session;
         if (open != null) {
             try {
-                execute(open, "ROLLBACK");
+                open.execute("ROLLBACK");
             } catch (SQLException ignored) {
                 // No transaction was open, or SQLite has rolled it back.
             }
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 
@@ -183,8 +172,8 @@ public final class BatchedDatabase {
     private Mono<Void> closeOnce() {
         return batcher.close()
                 .then(Mono.<Void>fromRunnable(() -> {
-                            SqliteDatabase.closeQuietly(connection);
-                            connection = null;
+                            SqliteDatabase.closeQuietly(session);
+                            session = null;
                         })
                         .subscribeOn(thread))
                 .doFinally(signal -> thread.dispose());

@@ -2,12 +2,10 @@ package dev.inlay.component.sqlite.lock;
 
 import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.internal.BatchedDatabase;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.lock.LockStore;
 import dev.inlay.lock.UnlockStatus;
 import dev.inlay.time.TimeSource;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -44,8 +42,8 @@ final class SqliteLockStore implements LockStore {
 
     @Override
     public Mono<Void> init() {
-        return database.open("locks", connection -> {
-            file.migrate(connection, "metadata", "lock-migrations", STEPS);
+        return database.open("locks", session -> {
+            file.migrate(session.connection(), "metadata", "lock-migrations", STEPS);
             LOG.warn(
                     "Lock store {} is the {}: its locks exclude only processes on this machine that use this file. For instances on"
                             + " several machines or in containers, configure {} with the type lock.redis or lock.postgresql",
@@ -57,33 +55,33 @@ final class SqliteLockStore implements LockStore {
 
     @Override
     public Mono<Long> tryLock(String key, String owner, Duration expiry) {
-        return database.run(connection -> {
-            long now = deleteExpired(connection);
-            if (update(connection, "INSERT OR IGNORE INTO locks VALUES (?, ?, ?)", key, owner, end(now, expiry)) == 0) {
+        return database.run(session -> {
+            long now = deleteExpired(session);
+            if (session.update("INSERT OR IGNORE INTO locks VALUES (?, ?, ?)", key, owner, end(now, expiry)) == 0) {
                 return null;
             }
             // With the clock, tokens keep growing when the file is deleted or replaced by another store.
             String next = "UPDATE lock_token SET token = max(token + 1, ?) RETURNING token";
-            return number(connection, next, TimeUnit.MILLISECONDS.toMicros(now));
+            return number(session, next, TimeUnit.MILLISECONDS.toMicros(now));
         });
     }
 
     @Override
     public Mono<Boolean> renew(String key, String owner, Duration expiry) {
-        return database.run(connection -> {
-            long end = end(deleteExpired(connection), expiry);
-            return update(connection, "UPDATE locks SET expires = ? WHERE key = ? AND owner = ?", end, key, owner) > 0;
+        return database.run(session -> {
+            long end = end(deleteExpired(session), expiry);
+            return session.update("UPDATE locks SET expires = ? WHERE key = ? AND owner = ?", end, key, owner) > 0;
         });
     }
 
     @Override
     public Mono<UnlockStatus> unlock(String key, String owner) {
-        return database.run(connection -> {
-            deleteExpired(connection);
-            if (update(connection, "DELETE FROM locks WHERE key = ? AND owner = ?", key, owner) > 0) {
+        return database.run(session -> {
+            deleteExpired(session);
+            if (session.update("DELETE FROM locks WHERE key = ? AND owner = ?", key, owner) > 0) {
                 return UnlockStatus.SUCCESS;
             }
-            return number(connection, "SELECT count(*) FROM locks WHERE key = ?", key) == 0
+            return number(session, "SELECT count(*) FROM locks WHERE key = ?", key) == 0
                     ? UnlockStatus.LOCK_DOES_NOT_EXIST
                     : UnlockStatus.LOCK_BELONGS_TO_OTHERS;
         });
@@ -94,36 +92,23 @@ final class SqliteLockStore implements LockStore {
     }
 
     /** Returns the current time. */
-    private long deleteExpired(Connection connection) throws SQLException {
+    private long deleteExpired(Session session) throws SQLException {
         long now = time.now().toEpochMilli();
-        update(connection, "DELETE FROM locks WHERE expires < ?", now);
+        session.update("DELETE FROM locks WHERE expires < ?", now);
         return now;
     }
 
-    private static int update(Connection connection, String sql, Object... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setObject(i + 1, values[i]);
-            }
-            return statement.executeUpdate();
+    private static long number(Session session, String sql, Object value) throws SQLException {
+        Long number = session.queryFirst(sql, row -> row.require(0, Long.class), value);
+        if (number == null) {
+            throw new SQLException("no row for " + sql);
         }
-    }
-
-    private static long number(Connection connection, String sql, Object value) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setObject(1, value);
-            try (ResultSet row = statement.executeQuery()) {
-                if (!row.next()) {
-                    throw new SQLException("no row for " + sql);
-                }
-                return row.getLong(1);
-            }
-        }
+        return number;
     }
 
     @Override
     public Mono<Void> ping() {
-        return database.read(connection -> number(connection, "SELECT count(*) FROM locks WHERE key = ?", ""))
+        return database.read(session -> number(session, "SELECT count(*) FROM locks WHERE key = ?", ""))
                 .then();
     }
 

@@ -3,11 +3,12 @@ package dev.inlay.component.sqlite.name;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.SqliteFailures;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import reactor.core.scheduler.Scheduler;
  * updates it shortly before the end of every update interval, and deletes it when it closes. Rows that were not updated
  * within the interval are ignored.
  *
- * <p>All statements run on one thread of the resolver, which owns {@link #connection}.
+ * <p>All statements run on one thread of the resolver, which owns {@link #session}.
  */
 final class SqliteNameResolver implements NameResolver {
 
@@ -56,12 +57,7 @@ final class SqliteNameResolver implements NameResolver {
     /** Cached, because a second call could find the scheduler alive and have its task rejected a moment later. */
     private final Mono<Void> closed = Mono.defer(this::closeOnce).cache();
 
-    private @Nullable Connection connection;
-
-    /** Work with the resolver's connection. */
-    private interface Work<T> {
-        T run(Connection connection) throws SQLException;
-    }
+    private @Nullable Session session;
 
     SqliteNameResolver(
             SqliteDatabase database,
@@ -83,16 +79,16 @@ final class SqliteNameResolver implements NameResolver {
     }
 
     private void open() {
-        if (connection != null) {
+        if (session != null) {
             return;
         }
         database.prepareFolder();
-        Connection opened = database.open();
+        Session opened = new Session(database.open());
         try {
             table.migrate(database, opened);
-            connection = opened;
+            session = opened;
         } catch (SQLException e) {
-            closeQuietly(opened);
+            opened.close();
             throw new IllegalStateException(
                     database.address().displayName() + " cannot be used for name resolution: " + e.getMessage(), e);
         }
@@ -100,10 +96,10 @@ final class SqliteNameResolver implements NameResolver {
 
     @Override
     public Mono<Void> register(AppIdentity app, PeerAddress address) {
-        return on(connection -> {
-                    table.removeOlderThan(connection, now() - STALE.toSeconds());
-                    warnOfOtherPrograms(app, table.registrations(connection, app.appId(), alive()));
-                    table.put(connection, registration.id(), app, address, now());
+        return on(session -> {
+                    table.removeOlderThan(session, now() - STALE.toSeconds());
+                    warnOfOtherPrograms(app, table.registrations(session, app.appId(), alive()));
+                    table.put(session, registration.id(), app, address, now());
                     return true;
                 })
                 .doOnNext(done -> refresh.update(Flux.interval(updateInterval.minus(MARGIN), time.scheduler())
@@ -127,9 +123,9 @@ final class SqliteNameResolver implements NameResolver {
     }
 
     private Mono<Boolean> refreshed(AppIdentity app, PeerAddress address) {
-        return on(connection -> {
-                    if (!table.touch(connection, registration.id(), address, now())) {
-                        table.put(connection, registration.id(), app, address, now());
+        return on(session -> {
+                    if (!table.touch(session, registration.id(), address, now())) {
+                        table.put(session, registration.id(), app, address, now());
                     }
                     return true;
                 })
@@ -147,8 +143,8 @@ final class SqliteNameResolver implements NameResolver {
     public Mono<Void> unregister() {
         return Mono.defer(() -> {
             refresh.update(Disposables.disposed());
-            return on(connection -> {
-                        table.remove(connection, registration.id());
+            return on(session -> {
+                        table.remove(session, registration.id());
                         return true;
                     })
                     .then();
@@ -157,9 +153,9 @@ final class SqliteNameResolver implements NameResolver {
 
     @Override
     public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
-        return on(connection -> {
+        return on(session -> {
             List<PeerAddress> found = new ArrayList<>();
-            for (String address : table.addresses(connection, appId, alive())) {
+            for (String address : table.addresses(session, appId, alive())) {
                 PeerAddress parsed = parse(address);
                 if (parsed != null) {
                     found.add(parsed);
@@ -177,12 +173,12 @@ final class SqliteNameResolver implements NameResolver {
 
     @Override
     public Mono<List<String>> registeredAppIds() {
-        return on(connection -> table.appIds(connection, alive()));
+        return on(session -> table.appIds(session, alive()));
     }
 
     @Override
     public Mono<Void> ping() {
-        return on(connection -> table.appIds(connection, Long.MAX_VALUE)).then();
+        return on(session -> table.appIds(session, Long.MAX_VALUE)).then();
     }
 
     @Override
@@ -209,15 +205,15 @@ final class SqliteNameResolver implements NameResolver {
 
     private void withdrawAndClose() {
         refresh.dispose();
-        Connection open = connection;
-        connection = null;
+        Session open = session;
+        session = null;
         if (open != null) {
             removeRow(open);
-            closeQuietly(open);
+            open.close();
         }
     }
 
-    private void removeRow(Connection open) {
+    private void removeRow(Session open) {
         try {
             table.remove(open, registration.id());
         } catch (SQLException e) {
@@ -227,7 +223,7 @@ final class SqliteNameResolver implements NameResolver {
 
     private <T> Mono<T> on(Work<T> work) {
         return Mono.<T>fromCallable(SqliteFailures.convertErrors(() -> {
-                    Connection open = connection;
+                    Session open = session;
                     if (open == null) {
                         throw new IllegalStateException(describe() + " is not open");
                     }
@@ -252,14 +248,6 @@ final class SqliteNameResolver implements NameResolver {
             return plain.isEmpty() ? null : new PeerAddress(plain, Integer.parseInt(address.substring(colon + 1)));
         } catch (NumberFormatException notOurs) {
             return null;
-        }
-    }
-
-    private static void closeQuietly(Connection open) {
-        try {
-            open.close();
-        } catch (SQLException e) {
-            LOG.debug("a connection for name resolution could not be closed", e);
         }
     }
 }

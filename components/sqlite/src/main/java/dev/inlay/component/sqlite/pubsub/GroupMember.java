@@ -2,17 +2,17 @@ package dev.inlay.component.sqlite.pubsub;
 
 import dev.inlay.component.sqlite.internal.BatchedDatabase;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
-import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Selection;
+import dev.inlay.component.sqlite.pubsub.MessageTables.StoredMessage;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.AfterFailure;
 import dev.inlay.internal.delivery.DeliveryEngine;
 import dev.inlay.internal.delivery.DeliverySettings;
 import dev.inlay.internal.delivery.EventSource;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.message.RandomIds;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.TimeSource;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** A subscription: it leases deliveries of its consumer group for the engine, and deletes those that are done. */
-final class GroupMember implements EventSource<Row> {
+final class GroupMember implements EventSource<StoredMessage> {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
 
@@ -39,7 +39,7 @@ final class GroupMember implements EventSource<Row> {
     private final TimeSource time;
     private final String owner = RandomIds.uuid();
     private final boolean hasOwnBackoff;
-    private final DeliveryEngine<Row> engine;
+    private final DeliveryEngine<StoredMessage> engine;
 
     /** Completes when the engine has got the rows of the last take. */
     private volatile CompletableFuture<?> taking = CompletableFuture.completedFuture(null);
@@ -54,14 +54,14 @@ final class GroupMember implements EventSource<Row> {
      */
     private record Position(long newest, long sweep) {}
 
-    private record Taken(List<Row> rows, Position position) {}
+    private record Taken(List<StoredMessage> rows, Position position) {}
 
     GroupMember(
             BatchedDatabase transactions,
             SqliteBroker.Settings settings,
             Group group,
             SubscribeRequest request,
-            Function<Row, Mono<Void>> handler,
+            Function<StoredMessage, Mono<Void>> handler,
             TimeSource time) {
         this.transactions = transactions;
         this.settings = settings;
@@ -89,12 +89,12 @@ final class GroupMember implements EventSource<Row> {
                 .then(Mono.never());
         Mono<Void> renewal = Flux.interval(settings.lease().dividedBy(3), time.scheduler())
                 .onBackpressureDrop()
-                .concatMap(tick ->
-                        transactions.update(connection -> MessageTables.renew(connection, group, owner, leaseEnd())))
+                .concatMap(
+                        tick -> transactions.update(session -> MessageTables.renew(session, group, owner, leaseEnd())))
                 .then();
         // Runs after the acknowledgements, so the subscription ends when they are stored.
         Mono<Void> release = transactions
-                .update(connection -> MessageTables.release(connection, group, owner))
+                .update(session -> MessageTables.release(session, group, owner))
                 .doOnError(error -> LOG.debug("Messages are redelivered after their lease", error))
                 .onErrorComplete();
         return Mono.usingWhen(
@@ -117,62 +117,62 @@ final class GroupMember implements EventSource<Row> {
         });
         // A look does not wait for the writers of other processes.
         return transactions
-                .read(connection -> !available(connection, new Selection(0, Long.MAX_VALUE, 1, 1))
+                .read(session -> !available(session, new Selection(0, Long.MAX_VALUE, 1, 1))
                         .isEmpty())
                 .flatMap(isAny -> isAny ? taken : Mono.just(false));
     }
 
-    private Taken lease(Connection connection) throws SQLException {
+    private Taken lease(Session session) throws SQLException {
         Position from = position;
         int count = engine.freeEvents();
         long bytes = engine.freeBytes();
         int half = (count + 1) / 2;
-        List<Row> older = lease(connection, new Selection(from.sweep(), from.newest(), half, bytes));
-        long left = bytes - older.stream().mapToLong(Row::size).sum();
+        List<StoredMessage> older = lease(session, new Selection(from.sweep(), from.newest(), half, bytes));
+        long left = bytes - older.stream().mapToLong(StoredMessage::size).sum();
         // Each kind gets at least one, however large the messages are.
-        List<Row> newer = lease(
-                connection, new Selection(from.newest(), Long.MAX_VALUE, count - older.size(), Math.max(left, 1)));
-        List<Row> rows = new ArrayList<>(older);
+        List<StoredMessage> newer =
+                lease(session, new Selection(from.newest(), Long.MAX_VALUE, count - older.size(), Math.max(left, 1)));
+        List<StoredMessage> rows = new ArrayList<>(older);
         rows.addAll(newer);
         boolean isSwept = older.size() < half && left > 0;
         return new Taken(rows, new Position(lastId(newer, from.newest()), isSwept ? 0 : lastId(older, from.sweep())));
     }
 
-    private static long lastId(List<Row> rows, long otherwise) {
+    private static long lastId(List<StoredMessage> rows, long otherwise) {
         return rows.isEmpty() ? otherwise : rows.get(rows.size() - 1).id();
     }
 
-    private List<Row> lease(Connection connection, Selection selection) throws SQLException {
-        List<Row> rows = available(connection, selection);
-        for (Row row : rows) {
-            MessageTables.assign(connection, group, row.id(), owner, leaseEnd());
+    private List<StoredMessage> lease(Session session, Selection selection) throws SQLException {
+        List<StoredMessage> rows = available(session, selection);
+        for (StoredMessage row : rows) {
+            MessageTables.assign(session, group, row.id(), owner, leaseEnd());
         }
         return rows;
     }
 
-    private List<Row> available(Connection connection, Selection selection) throws SQLException {
-        return MessageTables.available(connection, group, owner, now(), selection, engine.blockedKeys());
+    private List<StoredMessage> available(Session session, Selection selection) throws SQLException {
+        return MessageTables.available(session, group, owner, now(), selection, engine.blockedKeys());
     }
 
     @Override
-    public @Nullable String key(Row row) {
+    public @Nullable String key(StoredMessage row) {
         return row.key();
     }
 
     @Override
-    public long size(Row row) {
+    public long size(StoredMessage row) {
         return row.size();
     }
 
     @Override
-    public void acknowledge(Row row) {
+    public void acknowledge(StoredMessage row) {
         transactions
-                .update(connection -> MessageTables.acknowledge(connection, group, row.id()))
+                .update(session -> MessageTables.acknowledge(session, group, row.id()))
                 .subscribe(done -> {}, engine::fail);
     }
 
     @Override
-    public AfterFailure failed(Row row, Throwable error) {
+    public AfterFailure failed(StoredMessage row, Throwable error) {
         if (row.key() != null || hasOwnBackoff) {
             return AfterFailure.RETRY_OR_POSTPONE;
         }
@@ -182,13 +182,13 @@ final class GroupMember implements EventSource<Row> {
 
     /** The table does not count failures, so the back-off would begin anew: the pause is at least that of the component. */
     @Override
-    public Mono<Void> postpone(List<Row> rows, int failures, Duration pause) {
+    public Mono<Void> postpone(List<StoredMessage> rows, int failures, Duration pause) {
         boolean isLonger = hasOwnBackoff && pause.compareTo(settings.retryPause()) > 0;
         long due = failures == 0 ? 0 : now() + (isLonger ? pause : settings.retryPause()).toMillis();
         return transactions
-                .update(connection -> {
-                    for (Row row : rows) {
-                        MessageTables.giveBack(connection, group, row.id(), owner, due);
+                .update(session -> {
+                    for (StoredMessage row : rows) {
+                        MessageTables.giveBack(session, group, row.id(), owner, due);
                     }
                 })
                 // A take from before this may have later messages of the key, which the engine must still refuse.

@@ -3,15 +3,14 @@ package dev.inlay.component.sqlite.pubsub;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.pubsub.Subscription;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +43,7 @@ final class MessageTables {
     private static final int PAGE_ROWS = 100;
     private static final int PAGE_BYTES = 1 << 20;
 
-    /** A stored message. */
-    record Row(
+    record StoredMessage(
             long id, byte[] data, String metadata, @Nullable String key) {
 
         long size() {
@@ -67,12 +65,12 @@ final class MessageTables {
 
     private MessageTables() {}
 
-    static void migrate(SqliteDatabase database, Connection connection) throws SQLException {
-        database.migrate(connection, "metadata", "pubsub-migrations", STEPS);
+    static void migrate(SqliteDatabase database, Session session) throws SQLException {
+        database.migrate(session.connection(), "metadata", "pubsub-migrations", STEPS);
     }
 
     static void publish(
-            Connection connection,
+            Session session,
             String topic,
             byte[] data,
             String metadata,
@@ -80,8 +78,7 @@ final class MessageTables {
             long now,
             @Nullable Long expires)
             throws SQLException {
-        update(
-                connection,
+        session.update(
                 "INSERT INTO messages (topic, data, metadata, message_key, published, expires) VALUES (?, ?, ?, ?, ?, ?)",
                 topic,
                 data,
@@ -89,8 +86,7 @@ final class MessageTables {
                 key,
                 now,
                 expires);
-        update(
-                connection,
+        session.update(
                 "INSERT INTO deliveries (topic, name, message, message_key)"
                         + " SELECT topic, name, last_insert_rowid(), ? FROM consumer_groups WHERE topic = ?",
                 key,
@@ -98,15 +94,11 @@ final class MessageTables {
     }
 
     /** The first group of a topic also gets what was published before, so applications can start in any order. */
-    static void createGroup(Connection connection, Group group) throws SQLException {
-        int created = update(
-                connection,
-                "INSERT OR IGNORE INTO consumer_groups (topic, name) VALUES (?, ?)",
-                group.topic(),
-                group.name());
+    static void createGroup(Session session, Group group) throws SQLException {
+        long created = session.update(
+                "INSERT OR IGNORE INTO consumer_groups (topic, name) VALUES (?, ?)", group.topic(), group.name());
         if (created > 0) {
-            update(
-                    connection,
+            session.update(
                     "INSERT INTO deliveries (topic, name, message, message_key)"
                             + " SELECT m.topic, ?, m.id, m.message_key FROM messages m WHERE m.topic = ?"
                             + " AND (SELECT count(*) FROM consumer_groups g WHERE g.topic = m.topic) = 1",
@@ -116,11 +108,11 @@ final class MessageTables {
     }
 
     /** The messages that this owner can take now, except those with certain keys. */
-    static List<Row> available(
-            Connection connection, Group group, String owner, long now, Selection selection, List<String> skippedKeys)
+    static List<StoredMessage> available(
+            Session session, Group group, String owner, long now, Selection selection, List<String> skippedKeys)
             throws SQLException {
         return rows(
-                connection,
+                session,
                 selection.bytes(),
                 COLUMNS + OF_GROUP
                         + " AND d.message > ? AND d.message <= ? AND d.due <= ? AND d.owner <> ?"
@@ -146,9 +138,10 @@ final class MessageTables {
     }
 
     /** A page of a group's messages after this id, also those that somebody is handling. */
-    static List<Row> waiting(Connection connection, Group group, long now, long after, int limit) throws SQLException {
+    static List<StoredMessage> waiting(Session session, Group group, long now, long after, int limit)
+            throws SQLException {
         return rows(
-                connection,
+                session,
                 PAGE_BYTES,
                 COLUMNS + OF_GROUP + " AND d.message > ? ORDER BY d.message LIMIT ?",
                 group.topic(),
@@ -158,27 +151,30 @@ final class MessageTables {
                 Math.min(limit, PAGE_ROWS));
     }
 
-    static long countWaiting(Connection connection, Group group, long now) throws SQLException {
-        try (PreparedStatement statement =
-                        prepare(connection, "SELECT count(*)" + OF_GROUP, group.topic(), group.name(), now);
-                ResultSet row = statement.executeQuery()) {
-            return row.getLong(1);
-        }
+    static long countWaiting(Session session, Group group, long now) throws SQLException {
+        return session.query(
+                        "SELECT count(*)" + OF_GROUP,
+                        row -> row.require(0, Long.class),
+                        group.topic(),
+                        group.name(),
+                        now)
+                .get(0);
     }
 
-    static Usage usage(Connection connection, Group group) throws SQLException {
-        String sql = "SELECT count(*), sum(length(m.data) + length(m.metadata))"
+    static Usage usage(Session session, Group group) throws SQLException {
+        String sql = "SELECT count(*), coalesce(sum(length(m.data) + length(m.metadata)), 0)"
                 + " FROM deliveries d JOIN messages m ON m.id = d.message WHERE d.topic = ? AND d.name = ?";
-        try (PreparedStatement statement = prepare(connection, sql, group.topic(), group.name());
-                ResultSet row = statement.executeQuery()) {
-            return new Usage(row.getLong(1), row.getLong(2));
-        }
+        return session.query(
+                        sql,
+                        row -> new Usage(row.require(0, Long.class), row.require(1, Long.class)),
+                        group.topic(),
+                        group.name())
+                .get(0);
     }
 
     /** Gives a delivery to an owner. */
-    static void assign(Connection connection, Group group, long message, String owner, long due) throws SQLException {
-        update(
-                connection,
+    static void assign(Session session, Group group, long message, String owner, long due) throws SQLException {
+        session.update(
                 "UPDATE deliveries SET owner = ?, due = ? WHERE topic = ? AND name = ? AND message = ?",
                 owner,
                 due,
@@ -188,9 +184,8 @@ final class MessageTables {
     }
 
     /** Lets anybody take a delivery from a time on, unless another owner has it by now. */
-    static void giveBack(Connection connection, Group group, long message, String owner, long due) throws SQLException {
-        update(
-                connection,
+    static void giveBack(Session session, Group group, long message, String owner, long due) throws SQLException {
+        session.update(
                 "UPDATE deliveries SET owner = '', due = ? WHERE topic = ? AND name = ? AND message = ? AND owner = ?",
                 due,
                 group.topic(),
@@ -200,9 +195,8 @@ final class MessageTables {
     }
 
     /** Moves the time on for all that an owner has. */
-    static void renew(Connection connection, Group group, String owner, long due) throws SQLException {
-        update(
-                connection,
+    static void renew(Session session, Group group, String owner, long due) throws SQLException {
+        session.update(
                 "UPDATE deliveries SET due = ? WHERE topic = ? AND name = ? AND owner = ?",
                 due,
                 group.topic(),
@@ -211,73 +205,60 @@ final class MessageTables {
     }
 
     /** Gives back all that an owner has. */
-    static void release(Connection connection, Group group, String owner) throws SQLException {
-        update(
-                connection,
+    static void release(Session session, Group group, String owner) throws SQLException {
+        session.update(
                 "UPDATE deliveries SET due = 0, owner = '' WHERE topic = ? AND name = ? AND owner = ?",
                 group.topic(),
                 group.name(),
                 owner);
     }
 
-    static void acknowledge(Connection connection, Group group, long message) throws SQLException {
-        update(
-                connection,
+    static void acknowledge(Session session, Group group, long message) throws SQLException {
+        session.update(
                 "DELETE FROM deliveries WHERE topic = ? AND name = ? AND message = ?",
                 group.topic(),
                 group.name(),
                 message);
-        update(
-                connection,
+        session.update(
                 "DELETE FROM messages WHERE id = ? AND NOT EXISTS (SELECT 1 FROM deliveries WHERE message = ?)",
                 message,
                 message);
     }
 
     /** Deletes messages that have expired or are too old: nobody may come for them any more. Dead letters are never too old. */
-    static void cleanUp(Connection connection, long now, Duration retention) throws SQLException {
+    static void cleanUp(Session session, long now, Duration retention) throws SQLException {
         long oldest = now - retention.toMillis();
-        update(
-                connection,
+        session.update(
                 "DELETE FROM deliveries WHERE name <> ? AND message IN (SELECT id FROM messages WHERE published <= ?)",
                 Subscription.DEAD_LETTER_GROUP,
                 oldest);
-        update(
-                connection,
+        session.update(
                 "DELETE FROM messages WHERE expires <= ?"
                         + " OR (published <= ? AND NOT EXISTS (SELECT 1 FROM deliveries WHERE message = id))",
                 now,
                 oldest);
-        update(connection, "DELETE FROM deliveries WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = message)");
+        session.update("DELETE FROM deliveries WHERE NOT EXISTS (SELECT 1 FROM messages WHERE id = message)");
     }
 
-    private static List<Row> rows(Connection connection, long maxBytes, String sql, Object... parameters)
+    private static List<StoredMessage> rows(Session session, long maxBytes, String sql, Object... parameters)
             throws SQLException {
-        List<Row> found = new ArrayList<>();
-        try (PreparedStatement statement = prepare(connection, sql, parameters);
-                ResultSet rows = statement.executeQuery()) {
-            long bytes = 0;
-            while (bytes < maxBytes && rows.next()) {
-                Row row = new Row(rows.getLong(1), rows.getBytes(2), rows.getString(3), rows.getString(4));
-                found.add(row);
-                bytes += row.size();
-            }
+        if (maxBytes <= 0) {
+            return List.of();
         }
+        List<StoredMessage> found = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
+        session.queryWhile(
+                sql,
+                row -> {
+                    StoredMessage stored = new StoredMessage(
+                            row.require(0, Long.class),
+                            row.require(1, byte[].class),
+                            row.require(2, String.class),
+                            row.get(3, String.class));
+                    found.add(stored);
+                    return bytes.addAndGet(stored.size()) < maxBytes;
+                },
+                parameters);
         return found;
-    }
-
-    private static int update(Connection connection, String sql, @Nullable Object... parameters) throws SQLException {
-        try (PreparedStatement statement = prepare(connection, sql, parameters)) {
-            return statement.executeUpdate();
-        }
-    }
-
-    private static PreparedStatement prepare(Connection connection, String sql, @Nullable Object... parameters)
-            throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        for (int i = 0; i < parameters.length; i++) {
-            statement.setObject(i + 1, parameters[i]);
-        }
-        return statement;
     }
 }

@@ -5,7 +5,7 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.internal.BatchedDatabase;
 import dev.inlay.component.sqlite.pubsub.MessageTables.Group;
-import dev.inlay.component.sqlite.pubsub.MessageTables.Row;
+import dev.inlay.component.sqlite.pubsub.MessageTables.StoredMessage;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.deadletter.Pages;
@@ -62,7 +62,7 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
     SqliteBroker(SqliteDatabase database, Settings settings, JsonCodec json, TimeSource time) {
         this.database = database;
         this.transactions = new BatchedDatabase(database, "inlay-topics", time);
-        this.opened = transactions.open("publish/subscribe", connection -> MessageTables.migrate(database, connection));
+        this.opened = transactions.open("publish/subscribe", session -> MessageTables.migrate(database, session));
         this.settings = settings;
         this.json = json;
         this.time = time;
@@ -79,7 +79,7 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
 
     private Mono<Void> cleanUp() {
         return transactions
-                .update(connection -> MessageTables.cleanUp(connection, now(), settings.retention()))
+                .update(session -> MessageTables.cleanUp(session, now(), settings.retention()))
                 .onErrorResume(error -> {
                     LOG.warn("Old messages in {} stay: {}", address(), ErrorMessages.of(error));
                     return Mono.empty();
@@ -93,13 +93,12 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Usage> deadLetterUsage(String topic) {
-        return transactions.read(
-                connection -> MessageTables.usage(connection, group(topic, Subscription.DEAD_LETTER_GROUP)));
+        return transactions.read(session -> MessageTables.usage(session, group(topic, Subscription.DEAD_LETTER_GROUP)));
     }
 
     @Override
     public Mono<Void> ping() {
-        return transactions.run(connection -> null);
+        return transactions.run(session -> null);
     }
 
     @Override
@@ -118,10 +117,10 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
             String metadata = new String(json.encode(message.metadata()), StandardCharsets.UTF_8);
             Duration limit = message.timeToLive();
             return transactions
-                    .update((long) message.data().length + metadata.length(), connection -> {
+                    .update((long) message.data().length + metadata.length(), session -> {
                         long now = now();
                         MessageTables.publish(
-                                connection,
+                                session,
                                 message.topic(),
                                 message.data(),
                                 metadata,
@@ -139,20 +138,20 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> createGroup(String topic, String group) {
-        return transactions.update(connection -> MessageTables.createGroup(connection, group(topic, group)));
+        return transactions.update(session -> MessageTables.createGroup(session, group(topic, group)));
     }
 
     @Override
     public Mono<Long> countWaiting(String topic, String group) {
-        return transactions.read(connection -> MessageTables.countWaiting(connection, group(topic, group), now()));
+        return transactions.read(session -> MessageTables.countWaiting(session, group(topic, group), now()));
     }
 
     @Override
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
         return Pages.read(
                         limit,
-                        (@Nullable Row last) -> transactions.read(connection -> MessageTables.waiting(
-                                connection, group(topic, group), now(), last == null ? 0 : last.id(), limit)))
+                        (@Nullable StoredMessage last) -> transactions.read(session -> MessageTables.waiting(
+                                session, group(topic, group), now(), last == null ? 0 : last.id(), limit)))
                 .map(row -> message(topic, row));
     }
 
@@ -160,7 +159,7 @@ final class SqliteBroker implements MessageBroker, OwnDeadLetters {
         return new Group(topic, name.isEmpty() ? settings.group() : name);
     }
 
-    private BrokerMessage message(String topic, Row row) {
+    private BrokerMessage message(String topic, StoredMessage row) {
         Map<String, String> metadata = json.decode(row.metadata().getBytes(StandardCharsets.UTF_8), METADATA.type());
         return new BrokerMessage(topic, row.data(), metadata == null ? Map.of() : metadata);
     }

@@ -246,13 +246,13 @@ class PostgresApplicationTests {
     }
 
     @Test
-    void a_protection_that_the_store_lacks_is_refused() {
+    void a_setting_that_the_store_cannot_use_is_refused() {
         assertThatThrownBy(() -> save(application(
                         STORE,
                         PATIENT,
                         NO_JDBC,
                         "spring.datasource.url=" + server.jdbcUrl(database),
-                        "spring.datasource.hikari.data-source-properties.sslfactory=com.example.Pinned")))
-                .hasStackTraceContaining("has the setting 'sslfactory'");
+                        "spring.datasource.hikari.data-source-properties.service=pinned")))
+                .hasStackTraceContaining("has the setting 'service'");
     }
 }

@@ -32,6 +32,9 @@ public final class DatabaseException extends InlayException implements Permanent
     static final String LOCK_TIMEOUT = "55P03";
 
     private static final String NO_DATABASE = "3D000";
+    /** As when the server lacks a protection that is required, or asks for a password and there is none. */
+    private static final String REJECTED_BY_DRIVER = "08004";
+
     private static final String PROTOCOL_VIOLATION = "08P01";
     private static final String DEADLOCK = "40P01";
     private static final String CONNECTION_FAILURE = "08006";
@@ -97,6 +100,7 @@ public final class DatabaseException extends InlayException implements Permanent
     private boolean refusesLogin() {
         return isOfClass("28")
                 || has(NO_DATABASE)
+                || has(REJECTED_BY_DRIVER)
                 || (has(PROTOCOL_VIOLATION) && String.valueOf(getMessage()).contains("authentication failed"));
     }
 

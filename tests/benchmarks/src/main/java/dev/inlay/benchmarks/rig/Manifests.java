@@ -13,7 +13,7 @@ public final class Manifests {
     /** The name of the broker. */
     public static final String PUBSUB = "pubsub";
 
-    /** The connections of each contender to PostgreSQL; Inlay's default. */
+    /** The connections of each contender to PostgreSQL. */
     public static final int CONNECTIONS = 8;
 
     /** The entries that a stream on Redis keeps. Without a limit, the events of a run would fill the memory. */

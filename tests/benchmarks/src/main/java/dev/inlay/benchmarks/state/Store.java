@@ -12,6 +12,6 @@ public interface Store {
 
     /** Connects the raw client of a server, {@code Redis} or {@code PostgreSQL}. */
     static Store raw(String server, int port) {
-        return server.equals(StateBenchmark.REDIS) ? new LettuceState(port) : new R2dbcState(port);
+        return server.equals(StateBenchmark.REDIS) ? new LettuceState(port) : new JdbcState(port);
     }
 }

@@ -30,7 +30,7 @@ final class JobReader {
         return Mono.defer(() -> {
                     AtomicReference<T> result = new AtomicReference<>();
                     return queue.add(database.read(work).doOnNext(result::set).then())
-                            .then(Mono.fromSupplier(result::get));
+                            .then(Mono.defer(() -> Mono.justOrEmpty(result.get())));
                 })
                 .onErrorMap(
                         error -> !(error instanceof ListTooLongException || error instanceof IllegalArgumentException),

@@ -6,14 +6,6 @@ public final class PostgresProbes {
     /** True unless the server is a standby, or was made read-only. */
     public static final String IS_WRITABLE = "select current_setting('transaction_read_only') = 'off'";
 
-    /**
-     * True behind a pooler such as PgBouncer, where the next transaction may run in another session. Drivers send these settings in their
-     * startup message, and a pooler, which opens the sessions itself, cannot pass them on that way. One setting is not enough,
-     * because the pooler may be configured to send it as well.
-     */
-    public static final String IS_POOLED = "select bool_or(source <> 'client') from pg_settings"
-            + " where name in ('client_encoding', 'DateStyle', 'TimeZone')";
-
     /** A text that changes with a failover or a restart, after which the last commits may be missing. */
     public static final String SERVER_RUN = "select extract(epoch from pg_postmaster_start_time())::text";
 

@@ -1,15 +1,14 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import dev.inlay.internal.sql.PostgresProbes;
-import java.sql.Connection;
+import dev.inlay.internal.sql.Session;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.postgresql.PGConnection;
 
 /** Opens connections to the primary of PostgreSQL, directly or through a pooler. Blocking. */
 final class PostgresConnections {
@@ -23,22 +22,25 @@ final class PostgresConnections {
     private PostgresConnections() {}
 
     /** Fails if the server is read-only. */
-    static Connection open(String url, Properties given) throws SQLException {
+    static Session open(String url, Properties given) throws SQLException {
         Properties properties = properties(url, given);
-        Connection connection = DriverManager.getConnection(url, properties);
+        Session session = new Session(DriverManager.getConnection(url, properties));
         try {
-            checkWritable(connection);
-            if (!ask(connection, PostgresProbes.IS_POOLED)) {
-                return connection;
+            if (!ask(session, PostgresProbes.IS_WRITABLE)) {
+                throw new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
+            }
+            int backend = session.connection().unwrap(PGConnection.class).getBackendPID();
+            if (!ask(session, PostgresProbes.isPooled(backend))) {
+                return session;
             }
         } catch (SQLException e) {
-            connection.close();
+            session.close();
             throw e;
         }
-        connection.close();
+        session.close();
         // A named statement would stay in a session that other clients get next.
         properties.setProperty("prepareThreshold", "0");
-        return DriverManager.getConnection(url, properties);
+        return new Session(DriverManager.getConnection(url, properties));
     }
 
     /** The parameters of the URL take precedence over these. */
@@ -61,17 +63,7 @@ final class PostgresConnections {
         return properties;
     }
 
-    /** Fails as a write would if the server is read-only. */
-    static void checkWritable(Connection connection) throws SQLException {
-        if (!ask(connection, PostgresProbes.IS_WRITABLE)) {
-            throw new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
-        }
-    }
-
-    private static boolean ask(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() && row.getBoolean(1);
-        }
+    private static boolean ask(Session session, String query) throws SQLException {
+        return session.query(query, row -> row.require(0, Boolean.class)).get(0);
     }
 }

@@ -63,7 +63,7 @@ final class SchedulerConnector implements Connector {
 
     private Session connect() throws SQLException {
         if (dialect == Dialect.POSTGRESQL) {
-            return new Session(PostgresConnections.open(url, properties));
+            return PostgresConnections.open(url, properties);
         }
         SqliteLibrary.load();
         return Session.withStatementCache(DriverManager.getConnection(url, properties));

@@ -97,7 +97,8 @@ final class MySqlConnector implements Connector {
     public MySqlException failure(SQLException error, boolean isBeforeWork) {
         boolean isCallTimeout = error instanceof SQLTimeoutException && "08006".equals(error.getSQLState());
         SQLException cause = isCallTimeout
-                ? new SQLException("no response within " + Durations.format(timeout) + " (timeoutInSeconds)", "08S01")
+                ? new SQLTimeoutException(
+                        "no response within " + Durations.format(timeout) + " (timeoutInSeconds)", "08006")
                 : error;
         return new MySqlException(address(), cause, isBeforeWork);
     }

@@ -2,12 +2,11 @@ package dev.inlay.internal.sql;
 
 import dev.inlay.internal.format.NewerFormatException;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The {@link Migrator} for a JDBC connection in auto-commit mode. It works on the calling thread. */
@@ -16,7 +15,7 @@ public final class BlockingMigrator {
     private final Migrator migrator;
 
     public BlockingMigrator(Connection connection, SqlDialect dialect, SqlFormat format) {
-        this.migrator = new Migrator(new JdbcSession(connection, dialect), format);
+        this.migrator = new Migrator(new Target(new Session(connection), dialect), format);
     }
 
     /**
@@ -57,33 +56,33 @@ public final class BlockingMigrator {
         }
     }
 
-    private static final class JdbcSession extends SqlDialect.Session {
-
-        private final Connection connection;
-
-        JdbcSession(Connection connection, SqlDialect dialect) {
-            super(dialect);
-            this.connection = connection;
-        }
+    private record Target(Session session, SqlDialect dialect) implements MigrationTarget {
 
         @Override
-        public Mono<Void> execute(String sql) {
-            return Mono.fromCallable(() -> {
-                        try (Statement statement = connection.createStatement()) {
-                            return statement.execute(sql);
-                        }
-                    })
-                    .then();
+        public Mono<Void> execute(String statement) {
+            return Mono.fromCallable(() -> session.update(statement)).then();
         }
 
         @Override
         public Mono<Long> number(String query) {
-            return Mono.fromCallable(() -> {
-                try (Statement statement = connection.createStatement();
-                        ResultSet row = statement.executeQuery(query)) {
-                    return row.next() ? row.getLong(1) : null;
-                }
-            });
+            return Mono.fromCallable(
+                    () -> session.queryFirst(query, row -> Objects.requireNonNullElse(row.get(0, Long.class), 0L)));
+        }
+
+        @Override
+        public Mono<Boolean> hasTable(String table) {
+            return number(dialect.countTables().formatted(table)).map(count -> count > 0);
+        }
+
+        @Override
+        public Mono<Void> exclusively(Mono<Void> work) {
+            return Flux.fromIterable(dialect.begin())
+                    .concatMap(this::execute)
+                    .then(work)
+                    .then(execute("commit"))
+                    // The rollback fails if the database has already ended the transaction.
+                    .onErrorResume(
+                            error -> execute("rollback").onErrorComplete().then(Mono.error(error)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.sql;
 
+import java.sql.JDBCType;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -30,12 +31,15 @@ record Markers(String sql, List<Integer> indexes) {
         return new Markers(NUMBERED.matcher(sql).replaceAll("?"), indexes);
     }
 
+    /** The server infers the type of a null. A {@link JDBCType} stands for a null of that type. */
     void bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
         int count = indexes.isEmpty() ? parameters.length : indexes.size();
         for (int position = 0; position < count; position++) {
             Object value = parameters[indexes.isEmpty() ? position : indexes.get(position)];
             if (value == null) {
                 statement.setNull(position + 1, Types.NULL);
+            } else if (value instanceof JDBCType type) {
+                statement.setNull(position + 1, type.getVendorTypeNumber());
             } else {
                 statement.setObject(position + 1, value);
             }

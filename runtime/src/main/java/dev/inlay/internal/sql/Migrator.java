@@ -11,21 +11,21 @@ import reactor.core.publisher.Mono;
  */
 public final class Migrator {
 
-    private final SqlSession session;
+    private final MigrationTarget target;
     private final SqlFormat format;
 
-    public Migrator(SqlSession session, SqlFormat format) {
-        this.session = session;
+    public Migrator(MigrationTarget target, SqlFormat format) {
+        this.target = target;
         this.format = format;
     }
 
     /** The version of the tables; 0 if there are none. Only reads. Fails with a {@link NewerFormatException}. */
     public Mono<Integer> version() {
-        return session.hasTable(format.mark().table()).flatMap(this::version);
+        return target.hasTable(format.mark().table()).flatMap(this::version);
     }
 
     private Mono<Integer> version(boolean hasMark) {
-        Mono<Long> recorded = hasMark ? session.number(format.mark().select()) : Mono.empty();
+        Mono<Long> recorded = hasMark ? target.number(format.mark().select()) : Mono.empty();
         return recorded.filter(found -> found > 0)
                 .doOnNext(found -> NewerFormatException.check(format.name(), found, format.version()))
                 .map(Long::intValue)
@@ -34,13 +34,13 @@ public final class Migrator {
 
     private Mono<Integer> unrecordedVersion() {
         String table = format.unmarkedTable();
-        return table == null ? Mono.just(0) : session.hasTable(table).map(exists -> exists ? 1 : 0);
+        return table == null ? Mono.just(0) : target.hasTable(table).map(exists -> exists ? 1 : 0);
     }
 
-    /** Applies the missing steps. Fails with a {@link NewerFormatException}, or with the error of the session. */
+    /** Applies the missing steps. Fails with a {@link NewerFormatException}, or with the error of the database. */
     public Mono<Void> migrate() {
         return version()
-                .flatMap(found -> found == format.version() ? Mono.empty() : session.exclusively(applyMissingSteps()));
+                .flatMap(found -> found == format.version() ? Mono.empty() : target.exclusively(applyMissingSteps()));
     }
 
     /** Reads the version again, since another instance may have had the lock before. */
@@ -48,10 +48,10 @@ public final class Migrator {
         // Not by asking for the table: until it locks a table, PostgreSQL may answer from a cache that is older than
         // the wait.
         Mono<Integer> version = format.isRecorded(format.version())
-                ? session.execute(format.mark().create()).then(version(true))
+                ? target.execute(format.mark().create()).then(version(true))
                 : version();
         return version.flatMapMany(found -> Flux.fromIterable(format.statementsAfter(found)))
-                .concatMap(session::execute)
+                .concatMap(target::execute)
                 .then();
     }
 }

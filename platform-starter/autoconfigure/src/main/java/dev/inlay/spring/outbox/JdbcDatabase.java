@@ -1,25 +1,22 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.spring.internal.sql.JdbcSql;
 import dev.inlay.time.internal.DetachedThreads;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.DataRetrievalFailureException;
-import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
-import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -48,17 +45,14 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     private static final int READ_ONLY_RETRIES = 3;
 
     private final DataSource dataSource;
-    private final DataSource limited;
     private final TransactionProbe probe;
     private final boolean isGlobal;
     private final boolean isPrimary;
     private final boolean isOutboxOptional;
 
-    /** In the caller's transaction. */
-    private final NamedParameterJdbcOperations jdbc;
-
-    private final NamedParameterJdbcOperations ownJdbc;
-    private final TransactionOperations transactions;
+    private final NamedStatements inCallerTransaction;
+    private final NamedStatements queries;
+    private final NamedStatements updates;
     private final Scheduler threads = Schedulers.newBoundedElastic(
             MAX_CONNECTIONS, Integer.MAX_VALUE, DetachedThreads.factory("inlay-outbox"), 60);
 
@@ -81,12 +75,11 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
         this.isGlobal = isGlobal;
         this.isPrimary = isPrimary;
         this.isOutboxOptional = isOutboxOptional;
-        this.jdbc = new NamedParameterJdbcTemplate(dataSource);
+        this.inCallerTransaction = new NamedStatements(new JdbcSql(new JdbcTemplate(dataSource)));
         this.probe = new TransactionProbe(dataSource);
-        this.limited = new TimeLimitedDataSource(dataSource, timeout);
-        this.ownJdbc = new NamedParameterJdbcTemplate(limited);
-        // Connections of the pool may not commit by themselves.
-        this.transactions = new TransactionTemplate(new JdbcTransactionManager(limited));
+        DataSource limited = new TimeLimitedDataSource(dataSource, timeout);
+        this.queries = new NamedStatements(new JdbcSql(new JdbcTemplate(limited)));
+        this.updates = new NamedStatements(new OwnTransactions(limited));
     }
 
     @Override
@@ -152,7 +145,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public Mono<Long> updateInTransaction(String statement, Map<String, ?> values) {
-        return Mono.fromCallable(() -> (long) jdbc.update(statement, values));
+        return inCallerTransaction.update(statement, values);
     }
 
     @Override
@@ -183,22 +176,11 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public Mono<Long> update(String statement, Map<String, ?> values) {
-        return onOwnThread(() -> transactions.execute(status -> updateOrDiscard(statement, values)))
+        return updates.update(statement, values)
+                .subscribeOn(threads)
                 .retryWhen(Retry.max(READ_ONLY_RETRIES)
                         .filter(JdbcDatabase::isReadOnly)
                         .onRetryExhaustedThrow((retry, last) -> last.failure()));
-    }
-
-    /** After a failover, the pool would keep its connections to the former primary for half an hour: they are still valid. */
-    private long updateOrDiscard(String statement, Map<String, ?> values) {
-        try {
-            return ownJdbc.update(statement, values);
-        } catch (DataAccessException e) {
-            if (isReadOnly(e)) {
-                ((TimeLimitedDataSource.Discardable) DataSourceUtils.getConnection(limited)).discardOnClose();
-            }
-            throw e;
-        }
     }
 
     /** MySQL and MariaDB have an error code for it instead of the standard's state. */
@@ -210,12 +192,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public <T> Mono<List<T>> query(String statement, Map<String, ?> values, Function<Row, T> reader) {
-        return onOwnThread(
-                () -> ownJdbc.query(statement, values, (result, index) -> reader.apply(new ResultSetRow(result))));
-    }
-
-    private <T> Mono<T> onOwnThread(Callable<T> action) {
-        return Mono.fromCallable(action).subscribeOn(threads);
+        return queries.query(statement, values, reader).subscribeOn(threads);
     }
 
     /** Ends the threads. The connections belong to the application. */
@@ -238,30 +215,32 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
         }
     }
 
-    private record ResultSetRow(ResultSet result) implements Row {
+    /** Gives each statement a transaction, because the connections of the pool may not commit by themselves. */
+    private static final class OwnTransactions extends JdbcSql {
 
-        @Override
-        public String text(String column) {
-            return get(() -> result.getString(column));
+        private final DataSource limited;
+        private final TransactionOperations transactions;
+
+        OwnTransactions(DataSource limited) {
+            super(new JdbcTemplate(limited));
+            this.limited = limited;
+            this.transactions = new TransactionTemplate(new JdbcTransactionManager(limited));
         }
 
         @Override
-        public long number(String column) {
-            return get(() -> result.getLong(column));
+        protected <T> @Nullable T execute(ConnectionCallback<T> callback) {
+            return transactions.execute(status -> executeOrDiscard(callback));
         }
 
-        @Override
-        public byte[] bytes(String column) {
-            return get(() -> result.getBytes(column));
-        }
-
-        private static <T> T get(Callable<T> column) {
+        /** After a failover, the pool would keep its connections to the former primary for half an hour: they are still valid. */
+        private <T> @Nullable T executeOrDiscard(ConnectionCallback<T> callback) {
             try {
-                return Objects.requireNonNull(column.call());
-            } catch (SQLException e) {
-                throw new DataRetrievalFailureException("A column cannot be read", e);
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
+                return super.execute(callback);
+            } catch (DataAccessException e) {
+                if (isReadOnly(e)) {
+                    ((TimeLimitedDataSource.Discardable) DataSourceUtils.getConnection(limited)).discardOnClose();
+                }
+                throw e;
             }
         }
     }

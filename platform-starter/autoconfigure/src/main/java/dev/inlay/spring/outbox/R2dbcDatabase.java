@@ -2,21 +2,19 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.spring.internal.sql.R2dbcSql;
 import dev.inlay.time.TimeSource;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.R2dbcException;
-import io.r2dbc.spi.Readable;
 import io.r2dbc.spi.Wrapped;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.connection.SingleConnectionFactory;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.r2dbc.core.binding.BindMarkersFactory;
 import org.springframework.r2dbc.core.binding.BindMarkersFactoryResolver;
 import org.springframework.transaction.NoTransactionException;
@@ -31,7 +29,7 @@ import reactor.core.publisher.Mono;
 public final class R2dbcDatabase implements SqlDatabase {
 
     private final ConnectionFactory connections;
-    private final DatabaseClient client;
+    private final NamedStatements inContext;
     private final BindMarkersFactory markers;
     private final boolean isPrimary;
     private final TimeSource time;
@@ -44,8 +42,8 @@ public final class R2dbcDatabase implements SqlDatabase {
         this.isPrimary = isPrimary;
         this.time = time;
         this.connections = connections;
-        this.client = DatabaseClient.create(connections);
         this.markers = BindMarkersFactoryResolver.resolve(connections);
+        this.inContext = new NamedStatements(new R2dbcSql(connections, markers));
     }
 
     /** This database, followed by the others that these managers have transactions in. */
@@ -113,7 +111,7 @@ public final class R2dbcDatabase implements SqlDatabase {
 
     @Override
     public Mono<Long> updateInTransaction(String statement, Map<String, ?> values) {
-        return client.sql(statement).bindValues(values).fetch().rowsUpdated();
+        return inContext.update(statement, values);
     }
 
     @Override
@@ -132,41 +130,35 @@ public final class R2dbcDatabase implements SqlDatabase {
     /** Without a transaction in the context, each statement is one. */
     @Override
     public Mono<Long> update(String statement, Map<String, ?> values) {
-        return limited(own -> own.sql(statement).bindValues(values).fetch().rowsUpdated());
+        return limited(own -> own.update(statement, values));
     }
 
     @Override
     public <T> Mono<List<T>> query(String statement, Map<String, ?> values, Function<Row, T> reader) {
-        return limited(own -> own.sql(statement)
-                .bindValues(values)
-                .map(row -> reader.apply(new ReadableRow(row)))
-                .all()
-                .collectList());
+        return limited(own -> own.query(statement, values, reader));
     }
 
-    private <T> Mono<T> limited(Function<DatabaseClient, Mono<T>> statement) {
+    private <T> Mono<T> limited(Function<NamedStatements, Mono<T>> statement) {
         return TransactionContextManager.currentContext()
                 .hasElement()
                 .onErrorReturn(NoTransactionException.class, false)
                 .flatMap(hasContext -> hasContext
-                        ? statement.apply(client).timeout(TIMEOUT, time.scheduler())
+                        ? statement.apply(inContext).timeout(TIMEOUT, time.scheduler())
                         : inOwnConnection(statement));
     }
 
-    private <T> Mono<T> inOwnConnection(Function<DatabaseClient, Mono<T>> statement) {
+    private <T> Mono<T> inOwnConnection(Function<NamedStatements, Mono<T>> statement) {
         return Mono.usingWhen(
                 Mono.<Connection>from(connections.create()).timeout(TIMEOUT, time.scheduler()),
-                connection -> statement.apply(clientOf(connection)).timeout(TIMEOUT, time.scheduler()),
+                connection -> statement.apply(statementsOn(connection)).timeout(TIMEOUT, time.scheduler()),
                 Connection::close,
                 (connection, error) -> isUnusable(error) ? evict(connection) : connection.close(),
                 Connection::close);
     }
 
-    private DatabaseClient clientOf(Connection connection) {
-        return DatabaseClient.builder()
-                .connectionFactory(new SingleConnectionFactory(connection, connections.getMetadata(), true))
-                .bindMarkers(markers)
-                .build();
+    private NamedStatements statementsOn(Connection connection) {
+        return new NamedStatements(
+                new R2dbcSql(new SingleConnectionFactory(connection, connections.getMetadata(), true), markers));
     }
 
     /** Whether the server has vanished or is read-only. MySQL and MariaDB have an error code for the latter. */
@@ -201,25 +193,6 @@ public final class R2dbcDatabase implements SqlDatabase {
 
         boolean hasTransaction(TransactionSynchronizationManager transaction) {
             return isExistingTransaction(doGetTransaction(transaction));
-        }
-    }
-
-    private record ReadableRow(Readable row) implements Row {
-
-        @Override
-        public String text(String column) {
-            return Objects.requireNonNull(row.get(column, String.class));
-        }
-
-        @Override
-        public long number(String column) {
-            // The driver of H2 does not widen smaller integers.
-            return ((Number) Objects.requireNonNull(row.get(column))).longValue();
-        }
-
-        @Override
-        public byte[] bytes(String column) {
-            return Objects.requireNonNull(row.get(column, byte[].class));
         }
     }
 }

@@ -80,18 +80,18 @@ final class Schema {
     }
 
     private Mono<Void> initialize(SqlFormat format) {
-        ApplicationSession session = new ApplicationSession(database, table);
-        Migrator migrator = new Migrator(session, format);
+        ApplicationMigrationTarget target = new ApplicationMigrationTarget(database, table);
+        Migrator migrator = new Migrator(target, format);
         return migrator.version()
                 .flatMap(found -> found < format.version() && mayCreate ? migrate(migrator, found) : Mono.just(found))
                 .flatMap(found -> found < format.version()
-                        ? Mono.error(missing(format, found, session.lastFailure()))
+                        ? Mono.error(missing(format, found, target.lastFailure()))
                         : Mono.empty());
     }
 
     /** Asks the catalog first, so that looking for a missing table again and again fills no log of the server. */
     Mono<Boolean> exists() {
-        return new ApplicationSession(database, null).hasTable(table);
+        return new ApplicationMigrationTarget(database, null).hasTable(table);
     }
 
     /** Another instance may do the same, so errors only count if the version is not current afterwards. */

@@ -1,6 +1,6 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.internal.sql.SqlSession;
+import dev.inlay.internal.sql.MigrationTarget;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -11,14 +11,14 @@ import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import reactor.core.publisher.Mono;
 
 /** The application's database for the migrator. Each statement is a transaction of its own. */
-final class ApplicationSession implements SqlSession {
+final class ApplicationMigrationTarget implements MigrationTarget {
 
     private final SqlDatabase database;
     private final @Nullable String expectedTable;
     private volatile @Nullable Throwable lastFailure;
 
     /** @param expectedTable the table that normally exists; null for none */
-    ApplicationSession(SqlDatabase database, @Nullable String expectedTable) {
+    ApplicationMigrationTarget(SqlDatabase database, @Nullable String expectedTable) {
         this.database = database;
         this.expectedTable = expectedTable;
     }

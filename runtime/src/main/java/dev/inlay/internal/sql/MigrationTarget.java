@@ -2,8 +2,8 @@ package dev.inlay.internal.sql;
 
 import reactor.core.publisher.Mono;
 
-/** What the {@link Migrator} needs from a database. Nothing is executed before the subscription. */
-public interface SqlSession {
+/** The database whose tables the {@link Migrator} reads and changes. Nothing is executed before the subscription. */
+public interface MigrationTarget {
 
     Mono<Void> execute(String statement);
 

@@ -35,7 +35,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
     @Override
     public Component create(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
-        String prefix = TablePrefix.of(metadata);
+        String prefix = TablePrefix.of(metadata, "pubsub_messages_new", "pubsub_messages_new_by_lane");
         String group = metadata.find("consumerID");
         GroupReader.Timing timing = new GroupReader.Timing(
                 metadata.number("concurrency", CONCURRENCY),

@@ -25,7 +25,12 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
 
     @Override
     public Component create(ComponentContext context) {
-        String prefix = TablePrefix.of(context.metadata()) + "cluster_";
-        return new PostgresClusterStore(PostgresMetadata.of(context.metadata()).sharedServer(context), prefix, context.time().uncontrolled());
+        String prefix =
+                TablePrefix.of(context.metadata(), "cluster_jobs", "cluster_jobs_queue", "cluster_scheduler_replicas")
+                        + "cluster_";
+        return new PostgresClusterStore(
+                PostgresMetadata.of(context.metadata()).sharedServer(context),
+                prefix,
+                context.time().uncontrolled());
     }
 }

@@ -23,7 +23,7 @@ public final class PostgresLockStoreFactory implements ComponentFactory {
 
     @Override
     public LockStore create(ComponentContext context) {
-        String table = TablePrefix.of(context.metadata()) + "locks";
+        String table = TablePrefix.of(context.metadata(), "locks", "locks_version") + "locks";
         return new PostgresLockStore(
                 PostgresMetadata.of(context.metadata()).sharedServer(context), table, context.time());
     }

@@ -61,6 +61,10 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
         StateTable table = isV2
                 ? StateTable.v2(name(metadata, own, "", "state"), metadataName)
                 : StateTable.v1(name(metadata, own, "state", ""), metadataName);
+        if (isV2) {
+            // Otherwise stores with different prefixes could have the same table.
+            Identifiers.checkDistinct(own, name(metadata, own, "", "state"), List.of("", "state"));
+        }
         Duration cleanupInterval = metadata.duration("cleanupInterval", Duration.ofHours(1));
         return new PostgresStateStore(
                 context, PostgresMetadata.of(metadata).sharedServer(context), table, cleanupInterval);

@@ -24,7 +24,8 @@ record Schema(String groups, String messages, String version) {
 
     /** The channel of notifications: each prefix has its own. In lower case, as PostgreSQL reads names in statements. */
     String channel() {
-        return messages.replace('.', '_').toLowerCase(Locale.ROOT);
+        // LISTEN cuts a long name, and pg_notify refuses it.
+        return Identifiers.truncate(messages.replace('.', '_').toLowerCase(Locale.ROOT));
     }
 
     SqlFormat format() {

@@ -1,0 +1,120 @@
+package dev.inlay.releases;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.testkit.process.ChildProcess;
+import dev.inlay.testkit.redis.EmbeddedRedis;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The instances of a cluster of the last release are replaced one by one, while each calls actors, saves, publishes and schedules. */
+class RollingUpgradeTests {
+
+    private static final String STARTER = "inlay-spring-boot-starter";
+    private static final int INSTANCES = 2;
+
+    private final List<ChildProcess> started = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void stopInstances() {
+        started.forEach(ChildProcess::close);
+    }
+
+    @Test
+    void onPostgresqlNoCallFailsAndNothingIsLost() throws IOException {
+        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(1))
+                .start()) {
+            upgrade(
+                    "--inlay.cluster.store=postgresql",
+                    "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"));
+        }
+    }
+
+    @Test
+    void onRedisNoCallFailsAndNothingIsLost() throws IOException {
+        try (EmbeddedRedis server = EmbeddedRedis.start()) {
+            upgrade(
+                    "--inlay.cluster.store=redis",
+                    "--spring.data.redis.host=127.0.0.1",
+                    "--spring.data.redis.port=" + server.port());
+        }
+    }
+
+    private void upgrade(String... store) throws IOException {
+        Repository release = Release.all().get(Release.all().size() - 1).repository();
+        Application.compile(
+                Release.PROGRAMS.resolve("cluster"), release.dependencies(STARTER), folder.resolve("classes"));
+        for (int i = 0; i < INSTANCES; i++) {
+            start(release, store);
+        }
+
+        for (ChildProcess old : List.copyOf(started)) {
+            start(Repository.current(), store);
+            old.close();
+            assertThat(printed(old, "stopped")).as("a graceful stop").hasSize(1);
+        }
+
+        ChildProcess last = started.get(started.size() - 1);
+        List<String> acknowledged = printed("ordered");
+        last.awaitReady(() -> Set.copyOf(printed("received")).containsAll(acknowledged)
+                && Set.copyOf(printed("triggered")).containsAll(acknowledged));
+        stopInstances();
+        assertThat(printed("failed")).isEmpty();
+        printed("counted").stream()
+                .map(line -> line.split(" ", 2))
+                .collect(groupingBy(words -> words[0], mapping(words -> Integer.valueOf(words[1]), toList())))
+                .forEach((counter, counts) -> assertThat(counts.stream().sorted())
+                        .as("the results of %s, with no call lost or doubled", counter)
+                        .isEqualTo(
+                                IntStream.rangeClosed(1, counts.size()).boxed().toList()));
+    }
+
+    /** Returns when the instance has called each actor twice. */
+    private void start(Repository libraries, String... store) throws IOException {
+        Path home = Files.createTempDirectory(folder, "home");
+        List<Path> classPath = new ArrayList<>(libraries.classPath(STARTER));
+        classPath.add(0, folder.resolve("classes"));
+        List<String> command = Commands.java(
+                home,
+                classPath,
+                "shop.Shop",
+                "--spring.application.name=shop",
+                "--inlay.host-address=127.0.0.1",
+                // A start beside the load can stall the others on a small machine.
+                "--inlay.cluster.lease=20s");
+        command.addAll(List.of(store));
+        ChildProcess instance = ChildProcess.start(command, Map.of(), home.resolve("output.log"));
+        started.add(instance);
+        instance.awaitReady(() -> printed(instance, "ordered").size() >= 40);
+    }
+
+    private List<String> printed(String word) {
+        return started.stream().flatMap(each -> printed(each, word).stream()).toList();
+    }
+
+    /** The rest of each line that begins with this word. */
+    private static List<String> printed(ChildProcess instance, String word) {
+        return instance.lines().stream()
+                .filter(line -> line.startsWith("> " + word))
+                .map(line -> line.substring(word.length() + 2).strip())
+                .toList();
+    }
+}

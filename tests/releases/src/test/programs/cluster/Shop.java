@@ -1,0 +1,94 @@
+package shop;
+
+import dev.inlay.actor.Actor;
+import dev.inlay.actor.ActorClient;
+import dev.inlay.actor.ActorState;
+import dev.inlay.job.Job;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobName;
+import dev.inlay.job.JobOptions;
+import dev.inlay.lock.LockClient;
+import dev.inlay.pubsub.PublishClient;
+import dev.inlay.pubsub.Topic;
+import dev.inlay.state.StateClient;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** A member of a cluster that uses its building blocks until it is asked to end, and prints all that happens. */
+@SpringBootApplication
+public class Shop {
+
+    @Actor("Counter")
+    public interface Counter {
+        int next();
+    }
+
+    @Actor("Counter")
+    public static class CounterActor implements Counter {
+
+        private final ActorState<Integer> count;
+
+        CounterActor(ActorState<Integer> count) {
+            this.count = count;
+        }
+
+        @Override
+        public int next() {
+            return count.update(0, before -> before + 1);
+        }
+    }
+
+    @Topic(name = "orders")
+    void ordered(String id) {
+        System.out.println("> received " + id);
+    }
+
+    @Job("ship-*")
+    void ship(@JobName String name) {
+        System.out.println("> triggered " + name.substring("ship-".length()));
+    }
+
+    public static void main(String[] arguments) throws InterruptedException {
+        SpringApplication application = new SpringApplication(Shop.class);
+        // As a web server does, the load ends before the runtime stops.
+        application.setRegisterShutdownHook(false);
+        CountDownLatch stop = new CountDownLatch(1);
+        Thread main = Thread.currentThread();
+        try (ConfigurableApplicationContext context = application.run(arguments)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                stop.countDown();
+                try {
+                    main.join();
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
+                }
+            }));
+            for (int round = 0; !stop.await(10, TimeUnit.MILLISECONDS); round++) {
+                try {
+                    order(context, "counter" + round % 20);
+                } catch (RuntimeException e) {
+                    System.out.println("> failed " + e);
+                }
+            }
+        }
+        System.out.println("> stopped");
+    }
+
+    private static void order(ConfigurableApplicationContext context, String counter) {
+        String id = UUID.randomUUID().toString();
+        int count = context.getBean(ActorClient.class).proxy(Counter.class, counter).next();
+        System.out.println("> counted " + counter + " " + count);
+        context.getBean(LockClient.class).blocking().withLock(id, Duration.ofSeconds(30), lock -> {
+            context.getBean(StateClient.class).blocking().save(id, count);
+            return id;
+        });
+        context.getBean(PublishClient.class).blocking().publish("pubsub", "orders", id);
+        context.getBean(JobClient.class).blocking().schedule("ship-" + id, JobOptions.after(Duration.ofSeconds(1)));
+        System.out.println("> ordered " + id);
+    }
+}

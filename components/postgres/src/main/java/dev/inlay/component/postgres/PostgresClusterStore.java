@@ -8,6 +8,7 @@ import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +17,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Flux;
-import dev.inlay.time.TimeSource;
 
 /**
  * The members of a cluster as rows. Each operation is one statement. One that changes the list locks its members first and the row of the
@@ -201,9 +200,8 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> close() {
-        return Flux.fromIterable(stores)
-                .flatMap(SqlJobStore::drain, Integer.MAX_VALUE)
-                .then()
+        return Mono.defer(
+                        () -> Mono.when(stores.stream().map(SqlJobStore::drain).toList()))
                 .timeout(DRAIN_TIMEOUT, Mono.empty(), time.scheduler())
                 .then(Mono.when(server.close(), renewals.pool().close()));
     }

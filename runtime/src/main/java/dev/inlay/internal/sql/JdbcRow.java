@@ -26,7 +26,9 @@ record JdbcRow(ResultSet result) implements Row {
     public <T> @Nullable T get(int index, Class<T> type) {
         try {
             Object value = value(index + 1, type);
-            return result.wasNull() ? null : type.cast(value);
+            // Only these cannot be null themselves. In SQLite the question is a native call.
+            boolean isPrimitive = value instanceof Number || value instanceof Boolean;
+            return isPrimitive && result.wasNull() ? null : type.cast(value);
         } catch (SQLException e) {
             throw new ReadFailure(e);
         }

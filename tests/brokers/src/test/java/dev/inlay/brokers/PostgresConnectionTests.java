@@ -137,6 +137,7 @@ class PostgresConnectionTests {
                 .isEqualTo("[[8]]");
         assertThat(query(url, "set datestyle = german; select date '2024-02-29'::text", ""))
                 .isEqualTo("[[\"29.02.2024\"]]");
+        assertThat(query(url, "set datestyle = german", "")).isEqualTo("[]");
         assertThat(query(url, "-- nothing", "")).isEqualTo("[]");
     }
 }

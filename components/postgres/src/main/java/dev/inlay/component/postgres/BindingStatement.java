@@ -25,6 +25,8 @@ record BindingStatement(String sql, ScriptText text, JsonParameters parameters) 
             Pattern.compile("(?i)(?:[\\s(]|--.*+|/\\*[^*]*+\\*/)*+(select|with|values|table)\\b");
     /** The driver closes a connection on which a script has left another style than ISO. */
     private static final Pattern DATE_STYLE = Pattern.compile("(?i)\\bdatestyle\\b");
+    /** Other single statements, such as {@code ALTER SYSTEM}, may not be part of a script. */
+    private static final Pattern SET = Pattern.compile("(?i)\\s*set\\b");
 
     private static final String ARRAY_TYPES = """
             select t.typcategory = 'A' from pg_prepared_statements s
@@ -69,7 +71,8 @@ record BindingStatement(String sql, ScriptText text, JsonParameters parameters) 
     }
 
     private long executeScript(Session session, Consumer<byte[]> rows) throws SQLException {
-        boolean restoresStyle = DATE_STYLE.matcher(sql).find() && !text.isOneStatement();
+        boolean restoresStyle = DATE_STYLE.matcher(sql).find()
+                && (!text.isOneStatement() || SET.matcher(sql).lookingAt());
         try (Statement statement = session.connection().createStatement()) {
             statement.setEscapeProcessing(false);
             boolean hasRows = statement.execute(restoresStyle ? sql + "\n; set datestyle = iso" : sql);

@@ -30,11 +30,15 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
         RESOURCES.forEach(hints.resources()::registerPattern);
         addProviders(ComponentFactory.class, hints, classes);
         addProviders(ComponentFactorySource.class, hints, classes);
+        for (String name : List.of(
+                "PostgresClusterStoreFactory", "internal.PostgresSocketFactory", "internal.PostgresTlsFactory")) {
+            hints.reflection()
+                    .registerTypeIfPresent(
+                            classes,
+                            "dev.inlay.component.postgres." + name,
+                            MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
+        }
         hints.reflection()
-                .registerTypeIfPresent(
-                        classes,
-                        "dev.inlay.component.postgres.PostgresClusterStoreFactory",
-                        MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
                 .registerTypeIfPresent(classes, "org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS);
         hints.proxies()
                 .registerJdkProxy(

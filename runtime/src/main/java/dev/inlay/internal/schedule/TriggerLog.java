@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
-/** What an operator must know about triggers, in the same words for both schedulers. Thread-safe. */
+/** What an operator must know about triggers, in the same words in the runtime and in the control plane. Thread-safe. */
 public final class TriggerLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler");

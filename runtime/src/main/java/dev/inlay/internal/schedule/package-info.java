@@ -1,4 +1,4 @@
-/** The rules that the local scheduler and that of the control plane share. No API. */
+/** When jobs are triggered, and what follows each outcome. No API. */
 @NullMarked
 package dev.inlay.internal.schedule;
 

@@ -1,12 +1,12 @@
 package dev.inlay.job.local;
 
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
+import dev.inlay.scheduler.Job;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,111 +14,94 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of a scheduler, ordered by key and by the time of their next trigger. Not thread-safe.
- *
- * <p>Each job in the table waits for its time, or is parked because it is due and nobody accepts it, or is in the hands of the
- * caller, who triggers or stores it.
+ * The jobs and the retried failed triggers of a {@link LocalJobStore}, by key and by queue. An entry is scheduled, claimed or parked, or
+ * in no queue while it is being written. Not thread-safe.
  */
 final class JobTable {
 
-    /** All jobs of an actor, and all actors of a type, are neighbours. */
-    private static final Comparator<JobKey> BY_TARGET = Comparator.comparing(JobTable::actorType)
-            .thenComparing(JobTable::actorId)
-            .thenComparing(JobKey::name);
-
     private static final Comparator<Entry> BY_TIME =
-            Comparator.comparing(Entry::at).thenComparing(entry -> entry.number);
+            Comparator.comparing(Entry::at).thenComparingLong(entry -> entry.number);
 
-    /** The most bytes of a small entry, which has about 2 KiB for its name and data. */
-    private static final int SMALL = 2500;
-
-    private final NavigableMap<JobKey, Entry> jobs = new TreeMap<>(BY_TARGET);
-    private final NavigableSet<Entry> waiting = new TreeSet<>(BY_TIME);
-    private final NavigableSet<Entry> smallWaiting = new TreeSet<>(BY_TIME);
-    private final Set<Entry> parked = new LinkedHashSet<>();
-
-    /** Failed triggers that are delivered again, by their ids. They are no jobs: they hold no key, and are not found. */
-    private final Map<String, Entry> retries = new HashMap<>();
-
+    private final NavigableMap<String, Entry> entries = new TreeMap<>();
+    private final NavigableSet<Entry> scheduled = new TreeSet<>(BY_TIME);
+    private final Set<Entry> claimed = new HashSet<>();
+    private final Map<String, NavigableSet<Entry>> parked = new HashMap<>();
     private long created;
     private long bytes;
 
-    /** One version of a job. A job that is scheduled again gets a new entry. */
+    /** One registration of a job. */
     static final class Entry {
 
+        private final String key;
+        private final long generation;
         private final long number;
-        private final @Nullable String retryOf;
         private JobProgress progress;
+        private @Nullable Set<Entry> queue;
 
-        private Entry(long number, @Nullable String retryOf, JobProgress progress) {
+        private Entry(String key, long generation, long number, JobProgress progress) {
+            this.key = key;
+            this.generation = generation;
             this.number = number;
-            this.retryOf = retryOf;
             this.progress = progress;
+        }
+
+        String key() {
+            return key;
+        }
+
+        long generation() {
+            return generation;
         }
 
         JobProgress progress() {
             return progress;
         }
 
-        StoredJob job() {
-            return progress.job();
-        }
-
-        JobKey key() {
-            return job().job().key();
-        }
-
-        /** The id of the failed trigger that this repeats; null for a job. */
-        @Nullable String retryOf() {
-            return retryOf;
+        Job job() {
+            return progress.job().job();
         }
 
         long bytes() {
-            return LocalLimits.sizeOf(job().job());
+            return LocalLimits.sizeOf(job());
         }
 
-        Instant at() {
+        private Instant at() {
             return progress.at();
         }
     }
 
-    /** Empty for the application: actors cannot have empty types. */
-    private static String actorType(JobKey key) {
-        return key.target() instanceof JobTarget.Actor actor ? actor.type() : "";
+    @Nullable Entry get(String key) {
+        return entries.get(key);
     }
 
-    private static String actorId(JobKey key) {
-        return key.target() instanceof JobTarget.Actor actor ? actor.id() : "";
-    }
-
-    @Nullable Entry get(JobKey key) {
-        return jobs.get(key);
-    }
-
-    /** Whether this is still the current version of its job. */
-    boolean contains(Entry entry) {
-        return (entry.retryOf == null ? jobs.get(entry.key()) : retries.get(entry.retryOf)) == entry;
-    }
-
-    /** Adds a job, or replaces it. The caller has the new entry in hand. */
-    Entry put(JobProgress progress) {
-        Entry entry = new Entry(created++, null, progress);
-        remove(entry.key());
-        jobs.put(entry.key(), entry);
+    /** Adds an entry to no queue, in place of the one with its key. */
+    Entry put(String key, long generation, JobProgress progress) {
+        remove(key);
+        Entry entry = new Entry(key, generation, created++, progress);
+        entries.put(key, entry);
         bytes += entry.bytes();
         return entry;
     }
 
-    /** The same for the retry of a failed trigger. */
-    Entry putRetry(String id, JobProgress progress) {
-        Entry entry = new Entry(created++, id, progress);
-        removeRetry(id);
-        retries.put(id, entry);
-        bytes += entry.bytes();
-        return entry;
+    /** Adds a scheduled entry with a new generation, in place of the one with its key. */
+    void putScheduled(String key, JobProgress progress) {
+        schedule(put(key, created, progress));
+    }
+
+    void remove(String key) {
+        Entry removed = entries.remove(key);
+        if (removed != null) {
+            bytes -= removed.bytes();
+            dequeue(removed);
+        }
+    }
+
+    void clear() {
+        List.copyOf(entries.keySet()).forEach(this::remove);
     }
 
     /** The memory that all entries need. */
@@ -126,94 +109,83 @@ final class JobTable {
         return bytes;
     }
 
-    /** Removes a job, if there is one. */
-    @Nullable Entry remove(JobKey key) {
-        return forget(jobs.remove(key));
+    /** The entries from this key on, in the order of their keys. */
+    Stream<Entry> from(String key) {
+        return entries.tailMap(key, true).values().stream();
     }
 
-    void removeRetry(String id) {
-        forget(retries.remove(id));
+    List<Entry> withPrefix(String prefix) {
+        return from(prefix).takeWhile(entry -> entry.key.startsWith(prefix)).toList();
     }
 
-    /** Removes an entry that the table {@linkplain #contains contains}. */
-    void remove(Entry entry) {
-        forget(entry.retryOf == null ? jobs.remove(entry.key()) : retries.remove(entry.retryOf));
-    }
-
-    private @Nullable Entry forget(@Nullable Entry removed) {
-        if (removed != null) {
-            bytes -= removed.bytes();
-            take(removed);
-            parked.remove(removed);
-        }
-        return removed;
-    }
-
-    /** Removes all jobs. */
-    void clear() {
-        jobs.clear();
-        retries.clear();
-        bytes = 0;
-        waiting.clear();
-        smallWaiting.clear();
-        parked.clear();
-    }
-
-    /** Changes the progress of an entry that the caller has in hand. */
+    /** Takes an entry out of its queue, and changes its progress. */
     void update(Entry entry, JobProgress progress) {
+        dequeue(entry);
         entry.progress = progress;
     }
 
-    /** Lets a job wait for its time. */
-    void await(Entry entry) {
-        waiting.add(entry);
-        if (entry.bytes() <= SMALL) {
-            smallWaiting.add(entry);
+    void schedule(Entry entry) {
+        move(entry, scheduled);
+    }
+
+    void claim(Entry entry) {
+        move(entry, claimed);
+    }
+
+    void park(Entry entry, String target) {
+        move(entry, parked.computeIfAbsent(target, name -> new TreeSet<>(BY_TIME)));
+    }
+
+    /** Has no effect on an entry that was replaced or removed. */
+    private void move(Entry entry, Set<Entry> queue) {
+        if (entry.equals(entries.get(entry.key))) {
+            dequeue(entry);
+            queue.add(entry);
+            entry.queue = queue;
         }
     }
 
-    /** Parks a due job until {@link #unpark()}. */
-    void park(Entry entry) {
-        parked.add(entry);
-    }
-
-    /** All parked jobs are due again. */
-    void unpark() {
-        parked.forEach(this::await);
-        parked.clear();
-    }
-
-    /** The waiting job with the earliest time; null if there is none. */
-    @Nullable Entry first(boolean onlySmall) {
-        NavigableSet<Entry> entries = onlySmall ? smallWaiting : waiting;
-        return entries.isEmpty() ? null : entries.first();
-    }
-
-    /** Ends the wait of a job. The caller has it in hand. */
-    void take(Entry entry) {
-        waiting.remove(entry);
-        smallWaiting.remove(entry);
-    }
-
-    /** The jobs of a target whose names start with a prefix. An actor with an empty id stands for all of its type. */
-    List<Entry> find(JobTarget target, String namePrefix) {
-        List<Entry> found = new ArrayList<>();
-        for (Entry entry : jobs.tailMap(new JobKey(target, ""), true).values()) {
-            if (!isPartOf(entry.key().target(), target)) {
-                break;
-            }
-            if (entry.key().name().startsWith(namePrefix)) {
-                found.add(entry);
-            }
+    private static void dequeue(Entry entry) {
+        if (entry.queue != null) {
+            entry.queue.remove(entry);
+            entry.queue = null;
         }
-        return found;
     }
 
-    private static boolean isPartOf(JobTarget target, JobTarget whole) {
-        if (target instanceof JobTarget.Actor actor && whole instanceof JobTarget.Actor all) {
-            return actor.type().equals(all.type())
-                    && (all.id().isEmpty() || actor.id().equals(all.id()));
+    List<Entry> claimDue(Instant now, int limit) {
+        return claimFirst(scheduled, now, limit);
+    }
+
+    List<Entry> claimParked(String target, int limit) {
+        return claimFirst(parked.getOrDefault(target, Collections.emptyNavigableSet()), Instant.MAX, limit);
+    }
+
+    private List<Entry> claimFirst(NavigableSet<Entry> queue, Instant until, int limit) {
+        List<Entry> first = new ArrayList<>();
+        while (first.size() < limit && !queue.isEmpty() && !queue.first().at().isAfter(until)) {
+            first.add(queue.first());
+            claim(queue.first());
         }
-        return target.equals(whole);
+        return first;
+    }
+
+    /** The time of the first scheduled entry; null if there is none. */
+    @Nullable Instant nextDue() {
+        return scheduled.isEmpty() ? null : scheduled.first().at();
+    }
+
+    List<Entry> claimed() {
+        return List.copyOf(claimed);
+    }
+
+    /** Null unless this generation of the key is claimed. */
+    @Nullable Entry claimed(String key, long generation) {
+        Entry entry = entries.get(key);
+        return entry != null && entry.generation == generation && claimed.contains(entry) ? entry : null;
+    }
+
+    List<String> parkedTargets() {
+        parked.values().removeIf(Set::isEmpty);
+        return List.copyOf(parked.keySet());
     }
 }

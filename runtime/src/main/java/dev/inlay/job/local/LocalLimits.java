@@ -2,7 +2,9 @@ package dev.inlay.job.local;
 
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,33 @@ record LocalLimits(long jobs, long inProgress, long listed, Retention failed) {
         Retention usual = Retention.PER_APPLICATION;
         return new LocalLimits(
                 heap / 3, heap / 32, heap / 16, new Retention(usual.count(), Math.min(usual.bytes(), heap / 12)));
+    }
+
+    /** @throws JobSchedulerException if the jobs would grow past their limit */
+    void checkJobs(long bytes, long growth) {
+        if (growth > 0 && bytes + growth > jobs) {
+            throw tooLarge(
+                    "the jobs and reminders of this process would need",
+                    bytes + growth,
+                    jobs,
+                    "less data in jobs, a larger heap, or a scheduler");
+        }
+    }
+
+    /** @throws JobSchedulerException if the jobs have too much data for a list */
+    void checkList(List<Job> found) {
+        long data = found.stream().mapToLong(job -> job.data().value().length).sum();
+        if (data > listed) {
+            throw tooLarge("the data of the listed jobs have", data, listed, "get or delete them by their names");
+        }
+    }
+
+    private static JobSchedulerException tooLarge(String subject, long bytes, long limit, String cure) {
+        return new JobSchedulerException(
+                JobSchedulerException.Reason.FAILED,
+                subject + " " + (bytes >> 10) + " KiB (expected: at most " + (limit >> 10) + " KiB; cure: " + cure
+                        + ")",
+                null);
     }
 
     static long sizeOf(Job job) {

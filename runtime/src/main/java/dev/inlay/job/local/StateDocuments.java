@@ -3,6 +3,7 @@ package dev.inlay.job.local;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.state.ActorStore;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
@@ -35,6 +36,14 @@ final class StateDocuments {
         this.store = store;
         this.prefix = kind + "||";
         this.index = new JobIndex(kind + "-index||", this::ready);
+    }
+
+    /** @param action what has failed, as {@code stored} */
+    static JobSchedulerException failure(String action, Throwable error) {
+        return new JobSchedulerException(
+                JobSchedulerException.Reason.FAILED,
+                "jobs cannot be " + action + " in the state store: " + ErrorMessages.of(error),
+                error);
     }
 
     boolean hasStore() {

@@ -120,6 +120,11 @@ public final class DetachedScheduler implements Scheduler {
 
         @Override
         public Disposable schedule(Runnable task) {
+            return schedule(task, 0, TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public Disposable schedule(Runnable task, long delay, TimeUnit unit) {
             if (isDisposed) {
                 throw Exceptions.failWithRejected();
             }
@@ -128,7 +133,7 @@ public final class DetachedScheduler implements Scheduler {
                     task.run();
                 }
             };
-            return submit(executor, unlessDisposed, 0, TimeUnit.NANOSECONDS);
+            return submit(executor, unlessDisposed, delay, unit);
         }
 
         @Override

@@ -44,13 +44,13 @@ class LocalJobSchedulerSimulationTests {
 
     private int process;
     private boolean isHealthy;
-    private LocalJobScheduler scheduler = started();
+    private LocalStoreScheduler scheduler = started();
 
     private record Trigger(long second, int process) {}
 
-    private LocalJobScheduler started() {
+    private LocalStoreScheduler started() {
         process++;
-        LocalJobScheduler next = new LocalJobScheduler(new SlowDisk(process), time, ZoneOffset.UTC);
+        LocalStoreScheduler next = new LocalStoreScheduler(new SlowDisk(process), time, ZoneOffset.UTC);
         next.startJobs(job -> handle(job, process));
         return next;
     }
@@ -77,7 +77,7 @@ class LocalJobSchedulerSimulationTests {
     private void trouble() {
         switch (random.nextInt(6)) {
             case 0 -> {
-                scheduler.close().block();
+                scheduler.close().subscribe();
                 process++;
                 advance(random.nextInt(200));
                 scheduler = started();

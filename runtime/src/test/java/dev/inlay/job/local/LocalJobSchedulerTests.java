@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -35,7 +36,7 @@ class LocalJobSchedulerTests {
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final TimeSource time = TimeSource.of(clock);
     private final MemoryStorage storage = new MemoryStorage();
-    private LocalJobScheduler scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
+    private LocalStoreScheduler scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
 
     /** The triggers with the second in which they came. */
     private final List<String> triggers = new ArrayList<>();
@@ -74,7 +75,7 @@ class LocalJobSchedulerTests {
         schedule("far", null, "9999-12-31T23:59:59Z");
         schedule("soon", null, "10s");
         scheduler.close().block();
-        scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
+        scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
         scheduler.startJobs(handler);
 
         advance(100);
@@ -121,7 +122,7 @@ class LocalJobSchedulerTests {
 
         scheduler.close().block();
         advance(100);
-        scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
+        scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
         scheduler.startJobs(handler);
         advance(100);
 
@@ -350,7 +351,7 @@ class LocalJobSchedulerTests {
         schedule("job", null, "10s");
         scheduler.close().block();
         storage.failure = new IllegalStateException("starting");
-        scheduler = new LocalJobScheduler(storage, time, ZoneOffset.UTC);
+        scheduler = new LocalStoreScheduler(storage, time, ZoneOffset.UTC);
         scheduler.startJobs(handler);
         advance(20);
         assertThat(triggers).isEmpty();
@@ -363,15 +364,76 @@ class LocalJobSchedulerTests {
     @Test
     void manyJobsThatWaitNeedOneTimer() {
         scheduler.startJobs(handler);
-        for (int i = 0; i < 10_000; i++) {
+        schedule("job0", "@every 1h", null);
+        long tasksOfTheStart = clock.getScheduledTaskCount();
+        for (int i = 1; i < 10_000; i++) {
             schedule("job" + i, "@every 1h", null);
         }
-
         // Cancelled timers count until their time.
         advance(60);
-        assertThat(clock.getScheduledTaskCount()).isLessThan(5);
+        assertThat(clock.getScheduledTaskCount() - tasksOfTheStart).isLessThan(5);
+
         advance(3600);
         assertThat(triggers).hasSize(10_000).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void nothingPollsAfterTheLastJob() {
+        scheduler.startJobs(handler);
+        schedule("once", null, "10s");
+        advance(60);
+        long tasks = clock.getScheduledTaskCount();
+
+        advance(3600);
+
+        assertThat(triggers).containsExactly("10 once");
+        assertThat(clock.getScheduledTaskCount()).isEqualTo(tasks);
+    }
+
+    @Test
+    void aJobWithTheLongestNameIsReturnedAsItWasScheduled() {
+        Job job = job("ü".repeat(512), null, "1h", null);
+
+        schedule(job);
+
+        assertThat(get(job.key().name())).isEqualTo(job);
+    }
+
+    @Test
+    void anActorDoesNotHaveTheRemindersOfOneWhoseIdBeginsWithItsOwn() {
+        schedule(reminder("Cart", "1", "own"));
+        schedule(reminder("Cart", "1||2", "other"));
+
+        assertThat(names(JobTarget.actor("Cart", "1"))).containsExactly("own");
+    }
+
+    @Test
+    void aDeletionThatCouldNotBeStoredCanBeRepeated() {
+        Job reminder = reminder("Cart", "1", "expire");
+        schedule(reminder);
+        storage.failure = new IllegalStateException("disk full");
+        assertThatThrownBy(() -> scheduler.delete(reminder.key()).block()).hasMessageContaining("disk full");
+        storage.failure = null;
+
+        scheduler.delete(reminder.key()).block();
+
+        assertThat(storage.jobs).isEmpty();
+    }
+
+    @Test
+    void closingWaitsUntilTheProgressOfATriggerIsStored() {
+        scheduler.startJobs(handler);
+        schedule("repeated", "@every 10s", null);
+        Sinks.Empty<Void> stored = Sinks.empty();
+        storage.delay = stored.asMono();
+        advance(10);
+
+        CompletableFuture<?> closed = scheduler.close().toFuture();
+
+        assertThat(closed).isNotDone();
+        stored.tryEmitEmpty();
+        assertThat(closed).isCompleted();
+        assertThat(storage.jobs.values()).singleElement().returns(1, StoredJob::triggered);
     }
 
     private void schedule(String name, @Nullable String schedule, @Nullable String dueTime) {

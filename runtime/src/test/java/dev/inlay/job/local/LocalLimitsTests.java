@@ -34,7 +34,7 @@ class LocalLimitsTests {
             new LocalLimits(2050 * KIB, 250 * KIB, 500 * KIB, new Retention(3, 250 * KIB));
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    private final LocalJobScheduler scheduler = LocalJobScheduler.of(
+    private final LocalStoreScheduler scheduler = LocalStoreScheduler.of(
             new ActorStore(ComponentLookup.none(), null),
             new AppIdentity("shop", ""),
             TimeSource.of(clock),

@@ -155,6 +155,7 @@ class ArchitectureTests {
                     "dev.inlay.job.remote..",
                     "dev.inlay.job.internal.cluster..",
                     "dev.inlay.job.internal.delivery..",
+                    "dev.inlay.job.internal.embedded..",
                     "dev.inlay.job.internal.sql..",
                     "dev.inlay.job.internal.store..",
                     "dev.inlay.job.internal.trigger..",
@@ -166,6 +167,9 @@ class ArchitectureTests {
                     "dev.inlay.testkit.controlplane..",
                     "dev.inlay.protocol..",
                     "dev.inlay.testkit.classlist..")
+            .and()
+            // The JobStore of an instance that is alone.
+            .haveNameNotMatching("dev\\.inlay\\.job\\.local\\.LocalJob(Store|Messages)")
             .and()
             // The JobStore of Redis.
             .haveNameNotMatching("dev\\.inlay\\.component\\.redis\\.\\w*(Job|FailedTriggers).*")

@@ -234,7 +234,7 @@ public final class Dispatcher {
         return next.start(declined.trigger(), time.now(), declinedBy);
     }
 
-    /** Time has passed, so throttled triggers may start. Must be called about once a second. */
+    /** Time has passed, so throttled triggers may start. Must be called about once a second while some wait. */
     public List<Effect> tick() {
         List<Effect> effects = new ArrayList<>();
         List.copyOf(targets.values()).forEach(target -> startWaiting(target, effects));
@@ -304,6 +304,11 @@ public final class Dispatcher {
     /** The number of triggers that wait or run here. */
     public int claimed() {
         return targets.values().stream().mapToInt(target -> target.queue.size()).sum();
+    }
+
+    /** Whether a trigger waits for a limit or a throttle. */
+    boolean hasWaiting() {
+        return targets.values().stream().anyMatch(target -> target.queue.hasWaiting());
     }
 
     /** The triggers that wait or run here. */

@@ -12,7 +12,7 @@ import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobTarget;
+import dev.inlay.scheduler.JobNames;
 import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.time.TimeSource;
 import java.time.Instant;
@@ -26,17 +26,23 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
     /** Of a job without its data. Thousands of them are claimed at a time. */
     public static final int MAX_DEFINITION = 8 << 10;
 
+    /** Creates a job as Dapr's scheduler does: under its key, and {@linkplain #withDefaults with its defaults}. */
+    public Mono<Boolean> create(ScheduleJobRequest request) {
+        return Mono.defer(() -> create(JobKeys.key(request.getName(), request.getMetadata()), withDefaults(request)));
+    }
+
     /**
-     * The replica must have joined.
+     * Creates a job as it is requested. The replica must have joined.
      *
      * @return false if there is a job that must not be replaced; fails with {@link IllegalArgumentException} if the job is invalid
      */
-    public Mono<Boolean> create(ScheduleJobRequest request) {
+    public Mono<Boolean> create(String key, ScheduleJobRequest request) {
         return Mono.defer(() -> {
-            String key = JobKeys.key(request.getName(), request.getMetadata());
-            Job job = jobOf(request);
-            TriggerTimes.checkLimits(JobMessages.read(
-                    new JobKey(JobTarget.APPLICATION, key), definition(job).build()));
+            Job job = request.getJob();
+            Job withoutData = job.toBuilder().clearData().build();
+            JobKey name = JobKeys.jobKey(request.getName(), request.getMetadata());
+            JobNames.check(name);
+            TriggerTimes.checkLimits(JobMessages.read(name, withoutData));
             // The database stores microseconds; the times of a job must be the same after a restart.
             Instant now = time.now().truncatedTo(ChronoUnit.MICROS);
             NextAttempt first = times.first(job, now);
@@ -46,7 +52,7 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
             NamedJob definition = NamedJob.newBuilder()
                     .setName(request.getName())
                     .setMetadata(request.getMetadata())
-                    .setJob(definition(job))
+                    .setJob(withoutData)
                     .build();
             if (definition.getSerializedSize() > MAX_DEFINITION) {
                 throw new IllegalArgumentException("the job has " + definition.getSerializedSize()
@@ -63,20 +69,18 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
         });
     }
 
-    /** A reminder with a period of zero is triggered once. Dapr's sidecar and those of earlier releases do not say so. */
-    private static Job jobOf(ScheduleJobRequest request) {
-        Job job = request.getJob();
-        boolean isOnce = request.getMetadata().getTarget().hasActor()
+    /** Adds the failure policy that is applied, and the one repetition of a reminder with a period of zero. */
+    public static ScheduleJobRequest withDefaults(ScheduleJobRequest request) {
+        Job.Builder job = request.getJob().toBuilder();
+        // Dapr's sidecar and those of earlier releases do not say that it is triggered once.
+        if (request.getMetadata().getTarget().hasActor()
                 && !job.hasRepeats()
-                && job.getSchedule().equals("@every 0s");
-        return isOnce ? job.toBuilder().setRepeats(1).build() : job;
-    }
-
-    /** Without the data, which are stored apart, and with the failure policy that is applied. */
-    private static Job.Builder definition(Job job) {
-        Job.Builder definition = job.toBuilder().clearData();
-        return job.hasFailurePolicy()
-                ? definition
-                : definition.setFailurePolicy(FailurePolicyMessages.policy(FailurePolicy.DEFAULT));
+                && job.getSchedule().equals("@every 0s")) {
+            job.setRepeats(1);
+        }
+        if (!job.hasFailurePolicy()) {
+            job.setFailurePolicy(FailurePolicyMessages.policy(FailurePolicy.DEFAULT));
+        }
+        return request.toBuilder().setJob(job).build();
     }
 }

@@ -30,6 +30,10 @@ final class Outbox {
     private final Loader loader;
     private final Sender sender;
     private final Queue<Delivery> waiting = new ArrayDeque<>();
+
+    /** Those that the outlet has had no room for. They are older than the waiting ones. */
+    private final Queue<Delivery> passed = new ArrayDeque<>();
+
     private long held;
     private boolean isLoading;
     private boolean isClosed;
@@ -113,25 +117,44 @@ final class Outbox {
 
     /** Loads the next triggers, if the budget allows. Returns false if it has nothing to ask the budget for now. */
     boolean resume() {
-        if (waiting.isEmpty() || !canSend()) {
+        if (!canSend()) {
             return false;
         }
-        long bytes = waiting.element().trigger().dataBytes();
+        Queue<Delivery> next = nextQueue();
+        if (next.isEmpty()) {
+            return false;
+        }
+        long bytes = next.element().trigger().dataBytes();
         if (bytes > SMALL) {
             if (!budget.take(this, bytes)) {
                 return true;
             }
             held += bytes;
         }
-        List<Delivery> batch = new ArrayList<>(List.of(waiting.remove()));
+        List<Delivery> batch = new ArrayList<>(List.of(next.remove()));
         while (batch.size() < BATCH
-                && !waiting.isEmpty()
-                && bytes + waiting.element().trigger().dataBytes() <= SMALL) {
-            bytes += waiting.element().trigger().dataBytes();
-            batch.add(waiting.remove());
+                && hasRoomForFirst(next)
+                && bytes + next.element().trigger().dataBytes() <= SMALL) {
+            bytes += next.element().trigger().dataBytes();
+            batch.add(next.remove());
         }
         load(batch);
         return true;
+    }
+
+    /** The queue that begins with the oldest trigger that the outlet has room for; an empty one if there is none. */
+    private Queue<Delivery> nextQueue() {
+        if (hasRoomForFirst(passed)) {
+            return passed;
+        }
+        while (!waiting.isEmpty() && !hasRoomForFirst(waiting)) {
+            passed.add(waiting.remove());
+        }
+        return waiting;
+    }
+
+    private boolean hasRoomForFirst(Queue<Delivery> queue) {
+        return !queue.isEmpty() && outlet.hasRoomFor(queue.element().trigger());
     }
 
     private void load(List<Delivery> batch) {

@@ -1,12 +1,18 @@
 package dev.inlay.job.internal.delivery;
 
 import com.google.protobuf.Any;
+import dev.inlay.job.internal.trigger.Trigger;
 
 /** The connection of an application that receives triggers. */
 public interface Outlet {
 
     /** Whether the connection can send more without buffering it. */
     boolean isReady();
+
+    /** Whether it can take this trigger now, if it is ready. Otherwise later triggers pass it. */
+    default boolean hasRoomFor(Trigger trigger) {
+        return true;
+    }
 
     /** Sends a trigger. Calls do not overlap. */
     void send(Delivery delivery, Any data);

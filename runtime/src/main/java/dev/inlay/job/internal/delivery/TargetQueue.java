@@ -112,6 +112,10 @@ final class TargetQueue {
         return removed.stream().map(Ticket::trigger).toList();
     }
 
+    boolean hasWaiting() {
+        return waiting > 0;
+    }
+
     Stream<Trigger> waiting() {
         return lanes.values().stream().flatMap(lane -> lane.waiting.stream()).map(Ticket::trigger);
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * The jobs, in a database that several replicas can share.
+ * The jobs, in a database that several replicas can share, or in one process.
  *
  * <p>A due job is claimed by one replica, which triggers it and then records what follows. If the replica disappears, the
  * others expel it, which returns its triggers. From then on nothing that it writes about them has an effect, and until it joins
@@ -30,6 +30,11 @@ import reactor.core.publisher.Mono;
  * Thread-safe and non-blocking.
  */
 public interface JobStore {
+
+    /** Whether it belongs to one instance of one application, whose scheduler makes every change itself and so need not poll. */
+    default boolean isLocal() {
+        return false;
+    }
 
     /**
      * Registers this replica, which can then claim triggers. Returns the triggers that an earlier run with the same id has

@@ -78,8 +78,6 @@ public abstract class SchedulerContract {
     @AfterEach
     void close() {
         scheduler.close().block(LIMIT);
-        // The local scheduler stores the result of a trigger on this thread.
-        Mono.fromRunnable(() -> {}).subscribeOn(clock).block(LIMIT);
         stop();
     }
 

@@ -30,6 +30,9 @@ class TriggerLoopTests {
         List<String> calls = new ArrayList<>();
         Sinks.Empty<Object> reply = Sinks.empty();
         JobStore silent = proxy(JobStore.class, (store, method, arguments) -> {
+            if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(store, method, arguments);
+            }
             calls.add(method.getName());
             return reply.asMono();
         });

@@ -1,4 +1,4 @@
-package dev.inlay.job.internal.cluster;
+package dev.inlay.job.internal.embedded;
 
 import com.google.protobuf.Any;
 import dev.inlay.app.JobMessages;
@@ -24,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Delivers the triggers that this instance has claimed to its own handlers. Thread-safe. */
-final class LocalOutlet implements Outlet {
+final class EmbeddedOutlet implements Outlet {
 
     private static final int MAX_RUNNING = 1000;
+
+    /** Triggers with so little data are limited only by their number, so that a large one that is stuck does not stop them. */
+    private static final int SMALL = 2 << 10;
 
     private final JobHandlers handlers;
     private final long maxBytes;
@@ -36,8 +39,8 @@ final class LocalOutlet implements Outlet {
     private final AtomicLong bytes = new AtomicLong();
     private volatile TriggerLoop.@Nullable Connection connection;
 
-    /** @param maxBytes no further trigger is loaded while the data of those in progress have this size */
-    LocalOutlet(JobHandlers handlers, long maxBytes, TimeSource time) {
+    /** @param maxBytes only small triggers are loaded while the data of those in progress have this size */
+    EmbeddedOutlet(JobHandlers handlers, long maxBytes, TimeSource time) {
         this.handlers = handlers;
         this.maxBytes = maxBytes;
         this.time = time;
@@ -53,7 +56,12 @@ final class LocalOutlet implements Outlet {
 
     @Override
     public boolean isReady() {
-        return running.get() < MAX_RUNNING && bytes.get() < maxBytes;
+        return running.get() < MAX_RUNNING;
+    }
+
+    @Override
+    public boolean hasRoomFor(Trigger trigger) {
+        return trigger.dataBytes() <= SMALL || bytes.get() < maxBytes;
     }
 
     @Override

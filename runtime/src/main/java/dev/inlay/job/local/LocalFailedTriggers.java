@@ -3,6 +3,7 @@ package dev.inlay.job.local;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,10 +25,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The failed triggers of the local scheduler. Like its jobs, they are in memory, and the storage follows. A retried one stays until it
+ * The failed triggers of a {@link LocalJobStore}, which all have the same prefix. Like its jobs, they are in memory, and the storage follows. A retried one stays until it
  * has succeeded, so that a restart does not lose it. Thread-safe; the {@link JobTable} is the lock.
  */
-final class KeptTriggers {
+final class LocalFailedTriggers implements FailedTriggerStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalJobScheduler.class);
 
@@ -47,7 +49,7 @@ final class KeptTriggers {
     private long failedBytes;
     private @Nullable Instant expiryTime;
 
-    KeptTriggers(JobTable table, StateDocuments storage, Retention retention, TimeSource time) {
+    LocalFailedTriggers(JobTable table, StateDocuments storage, Retention retention, TimeSource time) {
         this.table = table;
         this.storage = storage;
         this.retention = retention;
@@ -95,8 +97,18 @@ final class KeptTriggers {
         });
     }
 
-    Mono<FailedTriggers.Page> list(int limit) {
-        return trim().then(Mono.fromSupplier(() -> {
+    /** The first failed triggers with greater keys. The caller holds the lock. */
+    List<KeptTrigger> after(String key, int limit) {
+        return failed.values().stream()
+                .filter(trigger -> LocalJobKeys.ofFailed(trigger.id()).compareTo(key) > 0)
+                .sorted(Comparator.comparing(KeptTrigger::id))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public Mono<FailedTriggers.Page> list(String prefix, int limit, Instant now) {
+        return trim(prefix, retention, now).then(Mono.fromSupplier(() -> {
             List<KeptTrigger> all;
             synchronized (table) {
                 all = select(null);
@@ -111,26 +123,31 @@ final class KeptTriggers {
         }));
     }
 
-    /** Adds triggers to the table; the caller sets the timer. Returns their ids, for {@link #write}. */
-    List<String> retry(@Nullable String id) {
-        synchronized (table) {
-            List<KeptTrigger> selected = select(id);
-            selected.forEach(trigger -> put(trigger.retried()));
-            return selected.stream().map(KeptTrigger::id).toList();
-        }
+    @Override
+    public Mono<Integer> retry(String prefix, @Nullable String id, Instant now) {
+        return change("stored", id, trigger -> put(trigger.retried()));
     }
 
-    /** Returns the ids, for {@link #write}. */
-    List<String> discard(@Nullable String id) {
-        synchronized (table) {
-            List<String> ids = select(id).stream().map(KeptTrigger::id).toList();
-            ids.forEach(this::remove);
-            return ids;
-        }
+    @Override
+    public Mono<Integer> discard(String prefix, @Nullable String id, Instant now) {
+        return change("deleted", id, trigger -> remove(trigger.id()));
+    }
+
+    private Mono<Integer> change(String action, @Nullable String id, Consumer<KeptTrigger> change) {
+        return Mono.defer(() -> {
+            List<KeptTrigger> selected;
+            synchronized (table) {
+                selected = select(id);
+                selected.forEach(change);
+            }
+            return write(selected.stream().map(KeptTrigger::id).toList())
+                    .onErrorMap(error -> StateDocuments.failure(action, error))
+                    .thenReturn(selected.size());
+        });
     }
 
     /** Stores the current state of triggers. Goes on if the caller does not wait for the end. */
-    Mono<Void> write(List<String> ids) {
+    private Mono<Void> write(List<String> ids) {
         return Flux.fromIterable(ids)
                 .flatMapDelayError(writes::write, PARALLEL_WRITES, 1)
                 .then()
@@ -149,7 +166,7 @@ final class KeptTriggers {
         remove(trigger.id());
         if (trigger.isRetried()) {
             retried.put(trigger.id(), trigger);
-            table.await(table.putRetry(trigger.id(), trigger.asRetry(time.now())));
+            table.putScheduled(LocalJobKeys.ofFailed(trigger.id()), trigger.asRetry(time.now()));
         } else {
             failed.put(trigger.id(), trigger);
             failedBytes += trigger.bytes();
@@ -162,15 +179,22 @@ final class KeptTriggers {
             failedBytes -= removed.bytes();
         }
         retried.remove(id);
-        table.removeRetry(id);
+        table.remove(LocalJobKeys.ofFailed(id));
     }
 
-    /** Discards what is too old or too much. Never fails: what stays in the storage is discarded after the next start. */
     private Mono<Void> trim() {
+        return Mono.defer(() -> trim("", retention, time.now()));
+    }
+
+    /** What cannot be deleted from the storage is discarded after the next start. */
+    @Override
+    public Mono<Void> trim(String prefix, Retention limits, Instant now) {
         return Mono.defer(() -> {
             List<String> discarded = new ArrayList<>();
             synchronized (table) {
-                for (KeptTrigger oldest = oldestExcess(); oldest != null; oldest = oldestExcess()) {
+                for (KeptTrigger oldest = oldestExcess(limits, now);
+                        oldest != null;
+                        oldest = oldestExcess(limits, now)) {
                     remove(oldest.id());
                     discarded.add(oldest.id());
                 }
@@ -183,13 +207,13 @@ final class KeptTriggers {
         });
     }
 
-    private @Nullable KeptTrigger oldestExcess() {
+    private @Nullable KeptTrigger oldestExcess(Retention limits, Instant now) {
         if (failed.isEmpty()) {
             return null;
         }
         KeptTrigger oldest = failed.values().iterator().next();
-        boolean isTooMuch = failed.size() > retention.count() || (failed.size() > 1 && failedBytes > retention.bytes());
-        return isTooMuch || !endOf(oldest).isAfter(time.now()) ? oldest : null;
+        boolean isTooMuch = failed.size() > limits.count() || (failed.size() > 1 && failedBytes > limits.bytes());
+        return isTooMuch || !endOf(oldest).isAfter(now) ? oldest : null;
     }
 
     private static Instant endOf(KeptTrigger trigger) {

@@ -1,0 +1,110 @@
+package dev.inlay.job.internal.delivery;
+
+import dev.inlay.internal.schedule.DeclineTimeout;
+import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.JobTimes;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.protocol.internal.scheduler.JobMetadata;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import reactor.core.publisher.Mono;
+
+/** Records what follows a trigger: its retry, the next due time, a failed trigger, or a park. Belongs to the {@link LoopThread}. */
+final class TriggerResults {
+
+    private final JobStore store;
+    private final JobTimes times;
+    private final TriggerListener listener;
+    private final LostClaims lostClaims;
+    private final ClaimAlarm alarm;
+    private final LoopThread thread;
+    private final TimeSource time;
+    private final Runnable written;
+    private final DeclineTimeout declines = new DeclineTimeout();
+    private int pendingWrites;
+
+    /** @param written is called after each write */
+    TriggerResults(
+            JobStore store,
+            JobTimes times,
+            TriggerListener listener,
+            LostClaims lostClaims,
+            ClaimAlarm alarm,
+            LoopThread thread,
+            TimeSource time,
+            Runnable written) {
+        this.store = store;
+        this.times = times;
+        this.listener = listener;
+        this.lostClaims = lostClaims;
+        this.alarm = alarm;
+        this.thread = thread;
+        this.time = time;
+        this.written = written;
+    }
+
+    boolean hasPendingWrites() {
+        return pendingWrites > 0;
+    }
+
+    void finish(Delivery delivery, Outcome reported) {
+        Instant now = time.now();
+        Trigger trigger = delivery.trigger();
+        Outcome outcome = declines.apply(trigger.key(), trigger.progress(), reported, now);
+        if (outcome.isAttempt()) {
+            listener.finished(delivery, outcome.isDelivered(), Duration.between(delivery.began(), now));
+        } else {
+            listener.undelivered(trigger.target());
+        }
+        TriggerRule.Step step = times.after(trigger, outcome, delivery.began(), now);
+        String fault = step.fault();
+        if (fault != null) {
+            TriggerLog.suspended(nameOf(trigger), fault);
+        }
+        if (step.isUsedUp()) {
+            TriggerLog.usedUp(nameOf(trigger), outcome);
+        }
+        NextAttempt next = step.next();
+        write(
+                trigger,
+                step.isUsedUp() ? store.fail(trigger, next, now, outcome.reason()) : store.finish(trigger, next),
+                () -> {
+                    if (next != null) {
+                        alarm.wakeAt(next.at());
+                    }
+                });
+    }
+
+    private String nameOf(Trigger trigger) {
+        JobMetadata metadata = trigger.job().getMetadata();
+        String name = TriggerLog.nameOf(JobKeys.jobKey(trigger.job().getName(), metadata));
+        return store.isLocal() ? name : name + " of " + metadata.getNamespace() + "/" + metadata.getAppId();
+    }
+
+    void park(Trigger trigger, Runnable parked) {
+        listener.undelivered(trigger.target());
+        write(trigger, store.park(trigger), parked);
+    }
+
+    /** With retries, because the job would be triggered again if its result were lost. */
+    private void write(Trigger trigger, Mono<Void> write, Runnable then) {
+        LostClaims.Transit transit = lostClaims.inTransit(trigger);
+        pendingWrites++;
+        thread.retry(write)
+                .subscribe(
+                        none -> {},
+                        error -> LoopThread.LOG.error("The result of a trigger could not be stored", error),
+                        () -> thread.execute(() -> {
+                            pendingWrites--;
+                            transit.end();
+                            then.run();
+                            written.run();
+                        }));
+    }
+}

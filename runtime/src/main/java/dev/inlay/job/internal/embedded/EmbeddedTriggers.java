@@ -1,0 +1,76 @@
+package dev.inlay.job.internal.embedded;
+
+import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.JobCreation;
+import dev.inlay.job.internal.delivery.Subscription;
+import dev.inlay.job.internal.delivery.TriggerListener;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobTimes;
+import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
+import dev.inlay.scheduler.JobHandlers;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import reactor.core.publisher.Mono;
+
+/** A {@link TriggerLoop} that delivers to the handlers of its own process. Thread-safe. */
+public class EmbeddedTriggers {
+
+    /** The runtime observes the deliveries themselves. */
+    private static final TriggerListener NO_METRICS = new TriggerListener() {
+        @Override
+        public void finished(Delivery delivery, boolean succeeded, Duration latency) {}
+
+        @Override
+        public void undelivered(String target) {}
+
+        @Override
+        public void throttled(String target, String concurrencyKey) {}
+    };
+
+    private final TriggerLoop loop;
+    private final TriggerLoop.Connection connection;
+    private final JobCreation creation;
+    private final TimeSource time;
+
+    /**
+     * @param zone the time zone of schedules that do not name one
+     * @param maxBytes the memory for the data of the triggers in progress, and again for the claimed ones without their data
+     */
+    public EmbeddedTriggers(JobStore store, JobHandlers handlers, ZoneId zone, long maxBytes, TimeSource time) {
+        JobTimes times = new JobTimes(zone);
+        this.loop = new TriggerLoop(store, times, NO_METRICS, maxBytes, maxBytes, time.detachedScheduler(), time);
+        this.connection = new EmbeddedOutlet(handlers, maxBytes, time).connect(loop);
+        this.creation = new JobCreation(store, loop, times, time);
+        this.time = time;
+    }
+
+    protected final TriggerLoop loop() {
+        return loop;
+    }
+
+    /** Claims due jobs from now on. */
+    protected void start() {
+        loop.start();
+    }
+
+    /** Triggers for other targets are parked. */
+    final void accept(Set<String> targets) {
+        connection.change(new Subscription(targets, List.of()));
+    }
+
+    /** See {@link JobCreation#create(String, ScheduleJobRequest)}. */
+    protected Mono<Boolean> create(String key, ScheduleJobRequest request) {
+        return creation.create(key, request);
+    }
+
+    /** Records the results of the triggers that end in time. */
+    protected Mono<Void> stop(Duration timeout) {
+        return loop.stop()
+                .timeout(timeout, Mono.empty(), time.uncontrolled().scheduler())
+                .then(Mono.fromRunnable(loop::close));
+    }
+}

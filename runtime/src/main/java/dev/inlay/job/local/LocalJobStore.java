@@ -1,0 +1,332 @@
+package dev.inlay.job.local;
+
+import com.google.protobuf.Any;
+import dev.inlay.app.JobMessages;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.FailedTriggerStore;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.job.local.JobTable.Entry;
+import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.time.TimeSource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/**
+ * The {@link JobStore} of an application with one instance, which is its only replica.
+ *
+ * <p>Invariants: {@link #table} has the current version of each job, and the storage follows it, so that jobs continue after a restart.
+ * The queues exist only in memory. The progress of a job is written after its trigger and before its next one: a crash can repeat the last
+ * trigger but lose none. If that write fails, the job goes on. Other calls fail with {@link JobSchedulerException}, so the loop retries none.
+ *
+ * <p>The keys are {@link LocalJobKeys}. {@code table} is also the lock. Thread-safe.
+ */
+final class LocalJobStore implements JobStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalJobScheduler.class);
+
+    private static final int PARALLEL_DELETES = 16;
+
+    private final JobStorage storage;
+    private final LocalLimits limits;
+    private final LocalJobMessages messages;
+    private final Runnable restored;
+    private final JobTable table = new JobTable();
+    private final LatestWrites<String> writes = new LatestWrites<>(this::write);
+    private final LocalFailedTriggers failed;
+    private final AtomicBoolean isStorageFailing = new AtomicBoolean();
+    private volatile List<Replica> replicas = List.of();
+
+    /** @param restored is called when a job is scheduled again because its replacement could not be stored */
+    LocalJobStore(
+            JobStorage storage,
+            StateDocuments failedStorage,
+            AppIdentity app,
+            LocalLimits limits,
+            TimeSource time,
+            Runnable restored) {
+        this.storage = storage;
+        this.limits = limits;
+        this.messages = new LocalJobMessages(app);
+        this.restored = restored;
+        this.failed = new LocalFailedTriggers(table, failedStorage, limits.failed(), time);
+    }
+
+    /** Replaces what is in memory by all that is stored, whatever the limits say: it has been accepted. */
+    Mono<Void> open() {
+        return run(() -> {
+                    table.clear();
+                    failed.clear();
+                })
+                .then(storage.load().collectList())
+                .delayUntil(stored -> failed.load())
+                .flatMap(stored -> run(() -> stored.forEach(
+                        job -> table.putScheduled(LocalJobKeys.key(job.job().key()), JobProgress.restored(job)))));
+    }
+
+    void close() {
+        failed.close();
+    }
+
+    private <T> Mono<T> locked(Supplier<@Nullable T> access) {
+        return Mono.fromSupplier(() -> {
+            synchronized (table) {
+                return access.get();
+            }
+        });
+    }
+
+    private Mono<Void> run(Runnable change) {
+        return Mono.fromRunnable(() -> {
+            synchronized (table) {
+                change.run();
+            }
+        });
+    }
+
+    private Mono<Void> write(String key) {
+        StoredJob current = stored(key);
+        return current == null ? storage.delete(LocalJobKeys.parse(key)) : storage.save(current);
+    }
+
+    /** Null if there is no job with this key. */
+    @Nullable StoredJob stored(String key) {
+        synchronized (table) {
+            Entry entry = table.get(key);
+            return entry == null ? null : entry.progress().job();
+        }
+    }
+
+    @Override
+    public boolean isLocal() {
+        return true;
+    }
+
+    @Override
+    public Mono<Replica> join(String id, String address) {
+        return Mono.just(new Replica(id, 0, address, 0)).doOnNext(self -> replicas = List.of(self));
+    }
+
+    @Override
+    public Mono<List<Replica>> renew() {
+        return Mono.fromSupplier(() -> replicas);
+    }
+
+    @Override
+    public Mono<Void> expel(Replica replica) {
+        return Mono.defer(() -> replicas.contains(replica) ? leave() : Mono.empty());
+    }
+
+    @Override
+    public Mono<Void> leave() {
+        return run(() -> {
+            replicas = List.of();
+            table.claimed().forEach(table::schedule);
+        });
+    }
+
+    @Override
+    public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
+        return Mono.defer(() -> {
+            Job job = LocalJobMessages.job(first, data);
+            NextAttempt attempt =
+                    new NextAttempt(first.progress(), first.progress().due());
+            Entry previous;
+            Entry created;
+            synchronized (table) {
+                previous = table.get(first.key());
+                if (previous != null && !overwrite) {
+                    return Mono.just(false);
+                }
+                limits.checkJobs(table.bytes(), LocalLimits.sizeOf(job) - (previous == null ? 0 : previous.bytes()));
+                created = table.put(first.key(), first.generation(), JobProgress.of(job, attempt));
+            }
+            return writes.write(first.key())
+                    .doOnError(error -> restore(previous, created))
+                    .onErrorMap(error -> StateDocuments.failure("stored", error))
+                    .then(run(isDue ? () -> table.claim(created) : () -> table.schedule(created)))
+                    .thenReturn(true);
+        });
+    }
+
+    /** Undoes a creation that could not be stored, unless the job has been replaced or deleted since. */
+    private void restore(@Nullable Entry previous, Entry created) {
+        synchronized (table) {
+            if (!created.equals(table.get(created.key()))) {
+                return;
+            }
+            if (previous == null) {
+                table.remove(created.key());
+                return;
+            }
+            table.putScheduled(previous.key(), previous.progress());
+        }
+        restored.run();
+    }
+
+    @Override
+    public Mono<NamedJob> get(String key) {
+        return Mono.defer(() -> {
+            StoredJob found = stored(key);
+            return found == null ? Mono.empty() : Mono.just(messages.named(found.job()));
+        });
+    }
+
+    @Override
+    public Mono<List<NamedJob>> list(String prefix) {
+        return locked(() -> table.withPrefix(prefix).stream().map(Entry::job).toList())
+                .doOnNext(limits::checkList)
+                .map(jobs -> jobs.stream().map(messages::named).toList());
+    }
+
+    @Override
+    public Mono<Void> delete(String key) {
+        return run(() -> table.remove(key)).then(writeDeleted(key));
+    }
+
+    @Override
+    public Mono<Void> deleteAll(String prefix) {
+        return locked(() -> {
+                    List<String> keys =
+                            table.withPrefix(prefix).stream().map(Entry::key).toList();
+                    keys.forEach(table::remove);
+                    return keys;
+                })
+                .flatMapIterable(keys -> keys)
+                .flatMap(this::writeDeleted, PARALLEL_DELETES)
+                .then();
+    }
+
+    private Mono<Void> writeDeleted(String key) {
+        return writes.write(key).onErrorMap(error -> StateDocuments.failure("deleted", error));
+    }
+
+    private List<Trigger> triggers(List<Entry> entries) {
+        return entries.stream()
+                .map(entry -> messages.trigger(entry.key(), entry.generation(), entry.progress()))
+                .toList();
+    }
+
+    @Override
+    public Mono<Claimed> claimDue(Instant now, int limit) {
+        return locked(() -> new Claimed(triggers(table.claimDue(now, limit)), table.nextDue()));
+    }
+
+    @Override
+    public Mono<List<Trigger>> claimed() {
+        return locked(() -> triggers(table.claimed()));
+    }
+
+    @Override
+    public Mono<List<Trigger>> scan(String after, int limit) {
+        return locked(() -> {
+            List<Trigger> found = new ArrayList<>(
+                    triggers(table.from(after + "\0").limit(limit).toList()));
+            failed.after(after, limit)
+                    .forEach(kept -> found.add(
+                            messages.trigger(LocalJobKeys.ofFailed(kept.id()), 0, JobProgress.restored(kept.job()))));
+            found.sort(Comparator.comparing(Trigger::key));
+            return found.subList(0, Math.min(limit, found.size()));
+        });
+    }
+
+    @Override
+    public Mono<List<Trigger>> claimParked(String target, int limit) {
+        return locked(() -> triggers(table.claimParked(target, limit)));
+    }
+
+    @Override
+    public Mono<List<String>> parkedTargets() {
+        return locked(table::parkedTargets);
+    }
+
+    private Optional<Entry> claimedEntry(Trigger trigger) {
+        return Optional.ofNullable(table.claimed(trigger.key(), trigger.generation()));
+    }
+
+    @Override
+    public Mono<Void> park(Trigger trigger) {
+        return run(() -> claimedEntry(trigger).ifPresent(entry -> table.park(entry, trigger.target())));
+    }
+
+    @Override
+    public Mono<List<Optional<Any>>> load(List<Trigger> triggers) {
+        return locked(() -> triggers.stream()
+                .map(trigger -> claimedEntry(trigger)
+                        .map(entry -> JobMessages.data(entry.job().data())))
+                .toList());
+    }
+
+    @Override
+    public Mono<Void> finish(Trigger trigger, @Nullable NextAttempt next) {
+        String retryOf = LocalJobKeys.failedId(trigger.key());
+        return end(trigger, next, job -> {
+            if (next != null && (retryOf != null || next.progress().equals(trigger.progress()))) {
+                // What is stored has not changed.
+                return Mono.empty();
+            }
+            return logFailure(retryOf == null ? writes.write(trigger.key()) : failed.succeeded(retryOf));
+        });
+    }
+
+    @Override
+    public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
+        String retryOf = LocalJobKeys.failedId(trigger.key());
+        Progress progress = trigger.progress();
+        return end(trigger, next, job -> {
+            StoredJob last = new StoredJob(
+                    job, progress.created(), progress.due(), progress.triggered(), progress.failures() + 1);
+            String id = retryOf == null ? KeptTrigger.idOf(last) : retryOf;
+            // In this order, a crash in between repeats the trigger instead of losing it.
+            return logFailure(failed.keep(new KeptTrigger(id, last, now, reason, false), retryOf != null)
+                    .then(retryOf == null ? writes.write(trigger.key()) : Mono.empty()));
+        });
+    }
+
+    /** Ends a claimed trigger. Its job is scheduled again after the write. */
+    private Mono<Void> end(Trigger trigger, @Nullable NextAttempt next, Function<Job, Mono<Void>> write) {
+        return this.<Entry>locked(() -> {
+                    Entry entry = table.claimed(trigger.key(), trigger.generation());
+                    if (entry != null && next != null) {
+                        table.update(entry, JobProgress.of(entry.job(), next));
+                    } else if (entry != null) {
+                        table.remove(entry.key());
+                    }
+                    return entry;
+                })
+                .flatMap(entry -> write.apply(entry.job()).then(run(() -> table.schedule(entry))));
+    }
+
+    /** Logs the first failure until the next success, and never fails. */
+    private Mono<Void> logFailure(Mono<Void> write) {
+        return write.doOnSuccess(stored -> isStorageFailing.set(false)).onErrorResume(error -> {
+            if (!isStorageFailing.getAndSet(true)) {
+                LOG.warn(
+                        "The progress of jobs cannot be stored, so their last triggers may be repeated after a restart: {}",
+                        ErrorMessages.of(error));
+            }
+            return Mono.empty();
+        });
+    }
+
+    @Override
+    public FailedTriggerStore failedTriggers() {
+        return failed;
+    }
+}

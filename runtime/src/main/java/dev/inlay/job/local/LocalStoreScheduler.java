@@ -1,0 +1,130 @@
+package dev.inlay.job.local;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentLookup;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.embedded.EmbeddedTriggers;
+import dev.inlay.job.internal.embedded.StoreJobScheduler;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobHandlers;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.state.ActorStore;
+import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** The scheduler on a {@link LocalJobStore}. Thread-safe. */
+final class LocalStoreScheduler extends StoreJobScheduler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalJobScheduler.class);
+
+    private final LocalJobStore store;
+    private final ZoneId zone;
+    private final LocalLimits limits;
+
+    /** Repeated by the next caller if it fails. */
+    private final Mono<JobStore> opened;
+
+    /** @param zone the time zone of cron expressions that do not name one */
+    static LocalStoreScheduler of(ActorStore store, AppIdentity app, TimeSource time, ZoneId zone, LocalLimits limits) {
+        StateDocuments failed = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-failed");
+        return new LocalStoreScheduler(new StateJobStorage(store, app), failed, app, time, zone, limits);
+    }
+
+    /** A scheduler that keeps its failed triggers in memory only. */
+    LocalStoreScheduler(JobStorage storage, TimeSource time, ZoneId zone) {
+        this(
+                storage,
+                new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
+                new AppIdentity("local", ""),
+                time,
+                zone,
+                LocalLimits.ofHeap(Runtime.getRuntime().maxMemory()));
+    }
+
+    private LocalStoreScheduler(
+            JobStorage storage,
+            StateDocuments failed,
+            AppIdentity app,
+            TimeSource time,
+            ZoneId zone,
+            LocalLimits limits) {
+        // The runtime has waited for jobs and turns before it closes the scheduler.
+        super(app, Duration.ZERO, time);
+        this.store = new LocalJobStore(storage, failed, app, limits, time, this::jobsChanged);
+        this.zone = zone;
+        this.limits = limits;
+        this.opened = Mono.defer(store::open).<JobStore>thenReturn(store).cacheInvalidateIf(done -> false);
+    }
+
+    @Override
+    protected <T> Mono<T> withStore(Function<JobStore, Mono<T>> call) {
+        return handOff(opened)
+                .onErrorMap(error -> StateDocuments.failure("read", error))
+                // A change goes on if its caller does not wait, or the loop would never learn of it.
+                .flatMap(jobs -> handOff(call.apply(jobs).cache()));
+    }
+
+    /** One read or write of the storage serves several callers, and may end on the thread of the first. */
+    private <T> Mono<T> handOff(Mono<T> result) {
+        return Handoff.fromCaller(result, time.detachedScheduler());
+    }
+
+    @Override
+    protected Mono<JobStore> awaitJobs() {
+        return opened.retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofSeconds(1))
+                        .maxBackoff(Duration.ofMinutes(1))
+                        .scheduler(time.scheduler())
+                        .doBeforeRetry(retry -> loadingFailed(retry.totalRetries(), retry.failure())))
+                .filterWhen(jobs -> jobs.scan("", 1).map(found -> !found.isEmpty()));
+    }
+
+    private static void loadingFailed(long retries, Throwable error) {
+        if (retries == 0) {
+            LOG.warn("Jobs and reminders cannot be loaded yet, trying again: {}", ErrorMessages.of(error));
+        } else {
+            LOG.debug("Jobs and reminders cannot be loaded yet: {}", ErrorMessages.of(error));
+        }
+    }
+
+    @Override
+    protected EmbeddedTriggers createTriggers(JobStore jobs, JobHandlers accepted) {
+        return new EmbeddedTriggers(jobs, accepted, zone, limits.inProgress(), time);
+    }
+
+    @Override
+    protected String key(JobKey key) {
+        return LocalJobKeys.key(key);
+    }
+
+    @Override
+    protected String prefix(JobTarget target) {
+        return LocalJobKeys.prefix(target);
+    }
+
+    @Override
+    public @Nullable Instant nextTime(Job job) {
+        StoredJob stored = store.stored(key(job.key()));
+        return stored == null ? null : stored.due();
+    }
+
+    @Override
+    public Mono<Void> reload() {
+        return call(jobs -> store.open().doOnTerminate(this::jobsChanged));
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return super.close().doOnTerminate(store::close);
+    }
+}

@@ -10,7 +10,9 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,9 +51,10 @@ public final class ConnectionPool {
     /** Calls for which no connection could be opened. They precede the queue. */
     private final Deque<Call<?>> deferred = new ArrayDeque<>();
 
+    /** The calls that have a connection, or for which one is being opened. */
+    private final List<Call<?>> active = new ArrayList<>();
+
     private int workers;
-    /** The workers that have a connection, or are opening one. */
-    private int busy;
 
     private boolean isEvictionScheduled;
     private long refusedAtNanos;
@@ -157,13 +160,13 @@ public final class ConnectionPool {
         if (call == null) {
             workers--;
         } else {
-            busy++;
+            active.add(call);
         }
         return call;
     }
 
     private <T> void execute(Call<T> call) {
-        boolean isBusy = true;
+        boolean isDeferred = false;
         try {
             for (int attempt = 1; !call.isOver(); attempt++) {
                 int generation = idle.generation();
@@ -174,8 +177,8 @@ public final class ConnectionPool {
                     if (attempt < MAX_FAILOVER_ATTEMPTS && connector.classify(e) == Fault.READ_ONLY) {
                         continue;
                     }
-                    isBusy = false;
-                    if (!defer(call)) {
+                    isDeferred = defer(call);
+                    if (!isDeferred) {
                         call.fail(connector.failure(e, true));
                     }
                     return;
@@ -189,8 +192,11 @@ public final class ConnectionPool {
             // Reactor's operators throw errors instead of passing them on.
             call.fail(new ExecutionException(e));
         } finally {
-            synchronized (this) {
-                busy -= isBusy ? 1 : 0;
+            // Another worker may have taken a deferred call already.
+            if (!isDeferred) {
+                synchronized (this) {
+                    active.remove(call);
+                }
             }
         }
     }
@@ -202,7 +208,8 @@ public final class ConnectionPool {
 
     /** Leaves the call to the other connections; false if there are none. */
     private synchronized boolean defer(Call<?> call) {
-        int others = --busy + idle.size();
+        active.remove(call);
+        int others = active.size() + idle.size();
         if (others > 0) {
             refusedAtNanos = time.nanoTime();
             reducedSize = Math.min(others, size);
@@ -264,6 +271,15 @@ public final class ConnectionPool {
                     scheduleIdleEviction();
                 }))
                 .subscribe());
+    }
+
+    /** Breaks the connections on which work is running, for a caller who cannot wait for the timeout of a silent one. */
+    public void abortRunning() {
+        List<Call<?>> running;
+        synchronized (this) {
+            running = List.copyOf(active);
+        }
+        running.forEach(call -> Schedulers.boundedElastic().schedule(call::abort));
     }
 
     /** Closes all connections, those in use after their work. Later calls open new ones. */

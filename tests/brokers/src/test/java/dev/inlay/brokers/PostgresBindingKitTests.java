@@ -283,6 +283,10 @@ class PostgresBindingKitTests extends OutputBindingKit {
 
         assertThat(Calls.failureOf(binding.invoke(request("query", "select generate_series(1, 20000)", ""))))
                 .hasMessageContaining("more than 1000 bytes");
+        assertThat(exec(
+                        binding,
+                        "insert into orders select n, repeat('x', 1000) from generate_series(1, 5000) n returning *"))
+                .containsEntry("rows-affected", "5000");
         assertThat(query(binding, "select 1", "")).isEqualTo("[[1]]");
 
         assertThat(Calls.await(binding.invoke(new BindingRequest("close", new byte[0], Map.of()))))

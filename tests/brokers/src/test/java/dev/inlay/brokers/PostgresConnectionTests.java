@@ -11,9 +11,13 @@ import dev.inlay.identity.KeyAlgorithm;
 import dev.inlay.identity.Pem;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.identity.Svid;
+import dev.inlay.state.StateStore;
+import dev.inlay.state.StateValue;
+import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.identity.TestAuthority;
+import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,12 +25,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import reactor.core.publisher.Mono;
 
 /** The ways to a server that psql has, and the session that they lead to. */
 @ExtendWith(SharedPostgres.class)
@@ -100,6 +107,42 @@ class PostgresConnectionTests {
                 .isEqualTo("[[true]]");
     }
 
+    /** Closing a TLS socket waits for its writer, unless the socket has a linger time. */
+    @Test
+    void theTimeoutFreesAConnectionThatWritesToAServerThatReadsNothing() throws IOException {
+        CompletableFuture<Void> resume = new CompletableFuture<>();
+        try (TcpProxy proxy = TcpProxy.to(port)) {
+            StateStore store = PostgresStores.create(
+                    "v2",
+                    Map.of(
+                            "connectionString",
+                                    "postgres://postgres@127.0.0.1:" + proxy.port() + "/postgres?sslmode=require",
+                            "tablePrefix", "stalled_",
+                            "maxConns", "2",
+                            "timeout", "3s"));
+            try {
+                await().atMost(Calls.TIMEOUT).ignoreExceptions().untilAsserted(() -> Calls.await(store.init()));
+                AtomicInteger stalled = new AtomicInteger();
+                proxy.alterRequests(bytes -> {
+                    if (bytes.length > 4_000) {
+                        stalled.incrementAndGet();
+                        resume.join();
+                    }
+                    return bytes;
+                });
+                StoreSet large = new StoreSet("large", StateValue.raw(new byte[16 << 20]));
+                Calls.await(Mono.when(
+                        store.set(large).onErrorComplete(), store.set(large).onErrorComplete()));
+
+                assertThat(stalled).hasValueGreaterThan(0);
+                await().atMost(Calls.TIMEOUT).ignoreExceptions().untilAsserted(() -> Calls.await(store.ping()));
+            } finally {
+                resume.complete(null);
+                Calls.await(store.close());
+            }
+        }
+    }
+
     @Test
     void theSettingsOfTheConnectionStringReachTheSession() {
         String settings = "timezone=Asia/Tokyo&app.tenant=a%20b%5C&options=-c%20work_mem%3D9MB&search_path=one,%20two";
@@ -138,6 +181,9 @@ class PostgresConnectionTests {
         assertThat(query(url, "set datestyle = german; select date '2024-02-29'::text", ""))
                 .isEqualTo("[[\"29.02.2024\"]]");
         assertThat(query(url, "set datestyle = german", "")).isEqualTo("[]");
+        assertThat(query(url, "select set_config('datestyle', 'SQL, DMY', true)", ""))
+                .isEqualTo("[[\"SQL, DMY\"]]");
+        assertThat(query(url, "set client_encoding = latin1; select 1", "")).isEqualTo("[[1]]");
         assertThat(query(url, "-- nothing", "")).isEqualTo("[]");
     }
 }

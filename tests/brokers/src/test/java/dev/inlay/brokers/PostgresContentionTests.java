@@ -25,6 +25,8 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.process.TcpProxy;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -211,6 +213,21 @@ class PostgresContentionTests {
             assertThat(work).succeedsWithin(Calls.TIMEOUT);
         }
         assertThat(connections("true")).isEqualTo(6);
+    }
+
+    @Test
+    void aRenewalThatIsGivenUpDoesNotHoldUpTheNextOne() throws IOException {
+        try (TcpProxy proxy = TcpProxy.to(server.port())) {
+            String url = server.url(database).replace(":" + server.port(), ":" + proxy.port());
+            ClusterStore cluster = open(new PostgresClusterStoreFactory(), "v1", ClusterStore.class, url);
+            Calls.await(cluster.put("self", "", Duration.ofMinutes(1)));
+            Mono<?> renewal = cluster.renew("self", Duration.ofMinutes(1), new ClusterStore.Acknowledgement(0, ""));
+            Calls.await(renewal);
+            proxy.silencePresent();
+
+            assertThat(Calls.await(renewal.timeout(Duration.ofMillis(500)).retry()))
+                    .isNotNull();
+        }
     }
 
     @Test

@@ -20,13 +20,14 @@ record BindingStatement(String sql, ScriptText text, JsonParameters parameters) 
 
     /** The only statement with parameters that {@code PREPARE} refuses. */
     private static final Pattern CALL = Pattern.compile("(?i)\\s*call\\b");
-    /** Can run in a transaction, which the driver needs to read a result in parts. */
-    private static final Pattern QUERY =
-            Pattern.compile("(?i)(?:[\\s(]|--.*+|/\\*[^*]*+\\*/)*+(select|with|values|table)\\b");
-    /** The driver closes a connection on which a script has left another style than ISO. */
-    private static final Pattern DATE_STYLE = Pattern.compile("(?i)\\bdatestyle\\b");
-    /** Other single statements, such as {@code ALTER SYSTEM}, may not be part of a script. */
-    private static final Pattern SET = Pattern.compile("(?i)\\s*set\\b");
+    /** Has rows, and can run in a transaction, which the driver needs to read a result in parts. */
+    private static final Pattern QUERY = Pattern.compile("(?is)(?:[\\s(]|--[^\\n]*+|/\\*[^*]*+\\*/)*+"
+            + "(?:select|with|values|table|(?:insert|update|delete|merge)\\b.*?\\breturning)\\b");
+    /** The driver closes a connection on which a script has left these changed. {@code ALTER SYSTEM} must stand alone. */
+    private static final Pattern DRIVERS_SETTINGS =
+            Pattern.compile("(?is)(?!\\s*alter\\s+system\\b).*?\\b(?:datestyle|client_encoding)\\b");
+
+    private static final List<String> RESTORE = List.of("set datestyle = iso", "set client_encoding = utf8");
 
     private static final String ARRAY_TYPES = """
             select t.typcategory = 'A' from pg_prepared_statements s
@@ -63,21 +64,25 @@ record BindingStatement(String sql, ScriptText text, JsonParameters parameters) 
      * @param rows gets each row as a JSON array
      */
     long execute(Session session, Consumer<byte[]> rows) throws SQLException {
+        boolean restores =
+                parameters.size() == 0 && DRIVERS_SETTINGS.matcher(sql).lookingAt();
         boolean isQuery = text.isOneStatement() && QUERY.matcher(sql).lookingAt();
-        if (isQuery && text.indexes().size() == parameters.size()) {
+        if (isQuery && !restores && text.indexes().size() == parameters.size()) {
             return Objects.requireNonNull(session.transaction(open -> executePrepared(open, rows)));
         }
-        return parameters.size() > 0 ? executePrepared(session, rows) : executeScript(session, rows);
+        return parameters.size() > 0
+                ? executePrepared(session, rows)
+                : executeScript(session, restores ? RESTORE : List.of(), rows);
     }
 
-    private long executeScript(Session session, Consumer<byte[]> rows) throws SQLException {
-        boolean restoresStyle = DATE_STYLE.matcher(sql).find()
-                && (!text.isOneStatement() || SET.matcher(sql).lookingAt());
+    /** @param after statements whose results do not count */
+    private long executeScript(Session session, List<String> after, Consumer<byte[]> rows) throws SQLException {
+        StringBuilder script = new StringBuilder(sql);
+        after.forEach(each -> script.append("\n; ").append(each));
         try (Statement statement = session.connection().createStatement()) {
             statement.setEscapeProcessing(false);
-            boolean hasRows = statement.execute(restoresStyle ? sql + "\n; set datestyle = iso" : sql);
-            List<Long> counts = read(statement, hasRows, rows);
-            int last = counts.size() - (restoresStyle ? 2 : 1);
+            List<Long> counts = read(statement, statement.execute(script.toString()), rows);
+            int last = counts.size() - after.size() - 1;
             return last < 0 ? 0 : counts.get(last);
         }
     }

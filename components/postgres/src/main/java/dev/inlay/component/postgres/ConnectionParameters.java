@@ -1,11 +1,14 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,12 +36,12 @@ final class ConnectionParameters {
     private static final String VERIFY = "sslmode=verify-full, which authenticates the server by its certificate";
 
     private static final List<Restricted> RESTRICTED = List.of(
-            new Restricted(
-                    "channel_binding",
-                    driverHas("channelBinding")
-                            ? List.of("require", "prefer", "disable")
-                            : List.of("prefer", "disable"),
-                    VERIFY),
+            hasSafeChannelBinding()
+                    ? new Restricted("channel_binding", List.of("require", "prefer", "disable"), VERIFY)
+                    : new Restricted(
+                            "channel_binding",
+                            List.of("prefer", "disable"),
+                            VERIFY + "; or org.postgresql:postgresql 42.7.12 or later"),
             new Restricted("gssencmode", List.of("prefer", "disable"), VERIFY),
             new Restricted("requirepeer", List.of(), "a folder for the socket that only the server can write to"),
             new Restricted("sslcrl", List.of(), "certificates with a short lifetime"),
@@ -103,6 +106,21 @@ final class ConnectionParameters {
                         OF_THE_CLIENT.contains(name) || name.startsWith("pool_") || name.startsWith(OF_THE_DRIVER));
         RESTRICTED.forEach(each -> rest.remove(each.name()));
         return rest;
+    }
+
+    /** Older drivers accept the property, but can be made to log in without channel binding: CVE-2025-49146 and CVE-2026-54291. */
+    @SuppressWarnings("deprecation") // Its replacement is a constant, which the compiler would copy.
+    private static boolean hasSafeChannelBinding() {
+        return isAtLeast(Driver.getVersion(), 42, 7, 12);
+    }
+
+    static boolean isAtLeast(String driver, int... version) {
+        int[] found = Pattern.compile("\\d+")
+                .matcher(driver)
+                .results()
+                .mapToInt(number -> Integer.parseInt(number.group()))
+                .toArray();
+        return Arrays.compare(found, version) >= 0;
     }
 
     /** The application may have an older driver, which would ignore the property. */

@@ -28,13 +28,15 @@ final class LockWaits implements Sql {
 
     private final Database database;
     private final Retry backoff;
-    private final AtomicBoolean isOneWaiting = new AtomicBoolean();
+    private final AtomicBoolean isOneWaiting;
 
-    LockWaits(Database database, TimeSource time) {
+    /** @param isOneWaiting the same for all stores that share the pool */
+    LockWaits(Database database, AtomicBoolean isOneWaiting, TimeSource time) {
+        this.isOneWaiting = isOneWaiting;
         this.database = database;
         this.backoff = Retry.backoff(Long.MAX_VALUE, FIRST_BACKOFF)
                 .maxBackoff(MAX_BACKOFF)
-                .scheduler(time.uncontrolled().scheduler())
+                .scheduler(time.scheduler())
                 .filter(LockWaits::isLockTimeout);
     }
 

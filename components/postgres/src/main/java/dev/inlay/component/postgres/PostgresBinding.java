@@ -87,8 +87,8 @@ final class PostgresBinding implements OutputBinding {
     }
 
     private BindingException tooLarge() {
-        return BindingException.invalidRequest("the result has more than " + maxResultBytes
-                + " bytes, or does not fit in memory (cure: a LIMIT, or a higher maxResultBytes)");
+        return BindingException.invalidRequest(
+                "the result has more than " + maxResultBytes + " bytes (cure: a LIMIT, or a higher maxResultBytes)");
     }
 
     /** The database repeats work that a read-only server has refused, but a script may have committed a part before. */
@@ -115,7 +115,8 @@ final class PostgresBinding implements OutputBinding {
 
     private Throwable reported(DatabaseException failure) {
         if (failure.has(BUFFER_EXCEEDED)) {
-            return tooLarge();
+            return BindingException.invalidRequest(
+                    "the results of the script take more than a sixth of the heap (cure: a LIMIT, or one statement in each call)");
         }
         return OF_REQUEST.stream().anyMatch(failure::isOfClass)
                 ? BindingException.invalidRequest("error executing query: " + failure.getMessage())

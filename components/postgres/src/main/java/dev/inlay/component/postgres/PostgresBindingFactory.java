@@ -35,9 +35,8 @@ public final class PostgresBindingFactory implements ComponentFactory {
             throw new InvalidComponentException(
                     "metadata field 'maxResultBytes' is " + maxResultBytes + " (expected: a positive number)");
         }
-        // A script's results are read as a whole. As text, a value can be longer than in JSON.
-        long maxBuffer =
-                Math.min(2L * maxResultBytes + (4 << 20), Runtime.getRuntime().maxMemory() / 6);
+        // The driver reads the results of a script as a whole, also those that nobody wants.
+        long maxBuffer = Runtime.getRuntime().maxMemory() / 6;
         Server server = PostgresMetadata.of(metadata).exclusiveServer(maxBuffer, context.time());
         return new PostgresBinding(server, maxResultBytes, context.time());
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import reactor.core.publisher.Mono;
 
 /**
@@ -131,13 +132,20 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Renewal> renew(String id, Duration lease, Acknowledgement acknowledgement) {
-        return renewals.queryFirst(
+        Mono<Renewal> renewal = renewals.queryFirst(
                 sql(RENEW),
                 row -> new Renewal(row.require(0, Long.class), row.require(1, Boolean.class)),
                 id,
                 lease.toMillis(),
                 acknowledgement.version(),
                 acknowledgement.draining());
+        // The member gives up in time for another attempt, which must not wait for a silent connection.
+        return Mono.using(
+                AtomicBoolean::new, isAnswered -> renewal.doOnTerminate(() -> isAnswered.set(true)), isAnswered -> {
+                    if (!isAnswered.get()) {
+                        renewals.pool().abortRunning();
+                    }
+                });
     }
 
     @Override

@@ -85,7 +85,7 @@ final class PostgresStateStore implements StateStore, JoinableStore {
         this.table = table;
         this.cleanupInterval = cleanupInterval;
         this.statements = new StateStatements(table);
-        this.locks = new LockWaits(database, context.time());
+        this.locks = server.lockWaits(database);
         this.reads = new ReadBatcher(database, locks, statements, this::value);
         this.writer = new StateWriter(locks, table.layout(), statements);
         this.writes = new WriteBatcher(database, new StateWriter(database, table.layout(), statements), writer);

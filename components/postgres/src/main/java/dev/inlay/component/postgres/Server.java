@@ -51,6 +51,11 @@ final class Server {
         return new Database(reserved, new SessionSettings(share.connector(), ofUser, settings), timeout);
     }
 
+    /** @param database one of this server, with the {@linkplain LockWaits#LOCK_TIMEOUT lock timeout} */
+    LockWaits lockWaits(Database database) {
+        return new LockWaits(database, share.isOneWaiting(), time);
+    }
+
     /** For work that takes the session as it is, and behind a pooler executes {@link #transactionSettings} itself. */
     Database unchanged() {
         return unchanged;

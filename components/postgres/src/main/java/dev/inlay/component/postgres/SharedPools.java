@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
@@ -29,13 +30,14 @@ final class SharedPools {
     /**
      * One component's use of a pool.
      *
+     * @param isOneWaiting whether a connection of the pool waits for a lock; see {@link LockWaits}
      * @param release ends it; idempotent
      */
-    record Share(PostgresConnector connector, ConnectionPool pool, Mono<Void> release) {
+    record Share(PostgresConnector connector, ConnectionPool pool, AtomicBoolean isOneWaiting, Mono<Void> release) {
 
         /** Of a pool that nobody else uses. */
         static Share exclusive(PostgresConnector connector, ConnectionPool pool) {
-            return new Share(connector, pool, pool.close());
+            return new Share(connector, pool, new AtomicBoolean(), pool.close());
         }
     }
 
@@ -62,7 +64,7 @@ final class SharedPools {
             shared.users++;
         }
         Mono<Void> release = Mono.defer(() -> leave(runtime, key, shared) ? shared.whole.release() : Mono.empty());
-        return new Share(shared.whole.connector(), shared.whole.pool(), release.cache());
+        return new Share(shared.whole.connector(), shared.whole.pool(), shared.whole.isOneWaiting(), release.cache());
     }
 
     /** Whether that was the last user. */

@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PostgresMetadataTests {
 
     @ParameterizedTest
+    @CsvSource({"42.7.11, false", "42.6.20, false", "42.7.12, true", "42.10.0, true"})
+    void versionsOfTheDriverAreComparedAsNumbers(String version, boolean isRecent) {
+        assertThat(ConnectionParameters.isAtLeast("PostgreSQL JDBC Driver " + version, 42, 7, 12))
+                .isEqualTo(isRecent);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "0, 0, '', 4, PT5M",
         "0, 0, pool_max_conns=3 pool_max_conn_idle_time=1m, 3, PT1M",

@@ -23,6 +23,14 @@ enum Dialect {
         }
     };
 
+    /** Warns of an invalid URL with all its text. The reference keeps the logger, and so its filter. */
+    private static final java.util.logging.Logger DRIVER_LOG =
+            java.util.logging.Logger.getLogger("org.postgresql.Driver");
+
+    static {
+        DRIVER_LOG.setFilter(record -> false);
+    }
+
     private final String urlPrefix;
 
     Dialect(String urlPrefix) {

@@ -125,6 +125,9 @@ public final class PostgresTlsFactory extends WrappedFactory {
 
     @Override
     public Socket createSocket(Socket plain, String host, int port, boolean closesPlain) throws IOException {
+        // Otherwise closing waits for a thread that writes to a server that has vanished, and no timeout could free
+        // that thread.
+        plain.setSoLinger(true, 1);
         SSLSocket socket = (SSLSocket) super.createSocket(plain, host, port, closesPlain);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(protocols(properties).toArray(String[]::new));

@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A FIFO queue with a {@link QueueLimit}, from which any entry can be removed in constant time. Not thread-safe. */
@@ -58,6 +59,11 @@ public final class BoundedQueue<E extends BoundedQueue.Sized> {
         if (entries.remove(entry)) {
             bytes -= entry.bytes();
         }
+    }
+
+    /** The entries, which stay in the queue. */
+    public Stream<E> stream() {
+        return entries.stream();
     }
 
     public boolean isEmpty() {

@@ -1,12 +1,14 @@
 package dev.inlay.internal.sql;
 
 import dev.inlay.internal.concurrent.BoundedQueue;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
 import reactor.core.publisher.MonoSink;
 
 /** Work on its way through a {@link ConnectionPool}. Its caller gets one answer: the result, a failure, or the timeout. */
@@ -21,9 +23,10 @@ final class Call<T> implements BoundedQueue.Sized {
 
     final Kind kind;
     final SessionSetup setup;
-    /** Outlives a cancellation, because only the timeout frees a thread that waits for a server that has vanished. */
-    final Disposable.Swap timeout = Disposables.swap();
+    /** Zero for none. Outlives a cancellation, because only the timeout frees a thread that waits for a server that has vanished. */
+    final Duration timeout;
 
+    private final long startNanos;
     private final long bytes;
     private final Work<T> work;
     private final MonoSink<T> sink;
@@ -34,12 +37,22 @@ final class Call<T> implements BoundedQueue.Sized {
 
     private boolean hasBegun;
 
-    Call(Kind kind, long bytes, SessionSetup setup, Work<T> work, MonoSink<T> sink) {
+    /** The event loop of the caller, if it has one. An answer that went through another thread would only be sent back there. */
+    private final @Nullable Executor eventLoop = ThreadExecutorMap.currentExecutor();
+
+    Call(Database database, Kind kind, long bytes, Work<T> work, MonoSink<T> sink) {
         this.kind = kind;
         this.bytes = bytes;
-        this.setup = setup;
+        this.setup = database.setup();
+        this.timeout = database.timeout();
+        this.startNanos = database.pool().time().nanoTime();
         this.work = work;
         this.sink = sink;
+    }
+
+    /** The nanoseconds until the timeout; {@link Long#MAX_VALUE} without one. */
+    long remaining(long now) {
+        return timeout.isZero() ? Long.MAX_VALUE : timeout.toNanos() - (now - startNanos);
     }
 
     @Override
@@ -99,21 +112,31 @@ final class Call<T> implements BoundedQueue.Sized {
     }
 
     void succeed(@Nullable T result) {
-        timeout.dispose();
         if (end()) {
-            sink.success(result);
+            answer(() -> sink.success(result));
         }
     }
 
     void fail(Throwable error) {
-        timeout.dispose();
         if (end()) {
-            sink.error(error);
+            report(error);
         }
     }
 
     /** For whoever has {@linkplain #end ended} the call. */
     void report(Throwable error) {
-        sink.error(error);
+        answer(() -> sink.error(error));
+    }
+
+    private void answer(Runnable signal) {
+        try {
+            if (eventLoop != null) {
+                eventLoop.execute(signal);
+                return;
+            }
+        } catch (RejectedExecutionException ignored) {
+            // The event loop has ended, but the caller may still be waiting.
+        }
+        signal.run();
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.internal.sql;
 
+import dev.inlay.internal.concurrent.Alarm;
 import dev.inlay.internal.concurrent.BoundedQueue;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.sql.Connector.Fault;
@@ -15,7 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -33,6 +34,7 @@ import reactor.core.scheduler.Schedulers;
 public final class ConnectionPool {
 
     private static final Duration GROWTH_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT_PRECISION = Duration.ofMillis(50);
     /** A server ends a deadlock in favour of the others, so few attempts are needed. */
     private static final int MAX_DEADLOCK_ATTEMPTS = 20;
     /** Behind a load balancer, the second connection may still lead to the former primary. */
@@ -44,6 +46,7 @@ public final class ConnectionPool {
     private final TimeSource time;
     private final Scheduler threads;
     private final IdleSessions idle;
+    private final Alarm timeouts;
     private final Disposable.Swap idleEviction = Disposables.swap();
 
     // Guarded by this.
@@ -73,6 +76,7 @@ public final class ConnectionPool {
         this.maxIdleTime = maxIdleTime;
         this.time = time.uncontrolled();
         this.threads = BlockingThreads.create(size, name);
+        this.timeouts = new Alarm(this::expireOverdue, TIMEOUT_PRECISION, this.time);
         this.idle = new IdleSessions(this.time);
         this.queue = new BoundedQueue<>("the database at " + connector.address(), QueueLimit.STANDARD);
     }
@@ -89,11 +93,7 @@ public final class ConnectionPool {
         return time;
     }
 
-    void submit(Call<?> call, Duration timeout) {
-        if (!timeout.isZero()) {
-            call.timeout.replace(
-                    time.scheduler().schedule(() -> expire(call, timeout), timeout.toNanos(), TimeUnit.NANOSECONDS));
-        }
+    void submit(Call<?> call) {
         RejectedExecutionException rejection;
         boolean needsWorker;
         synchronized (this) {
@@ -101,6 +101,7 @@ public final class ConnectionPool {
             needsWorker = rejection == null && workers < currentSize();
             workers += needsWorker ? 1 : 0;
         }
+        timeouts.checkIn(call.remaining(time.nanoTime()));
         try {
             if (rejection != null) {
                 call.fail(rejection);
@@ -115,7 +116,6 @@ public final class ConnectionPool {
     /** Work that is running continues: closing its connection would not stop the server. */
     void cancel(Call<?> call) {
         if (call.end() && !call.hasBegun()) {
-            call.timeout.dispose();
             dequeue(call);
         }
     }
@@ -124,7 +124,24 @@ public final class ConnectionPool {
         queue.remove(call);
     }
 
-    private void expire(Call<?> call, Duration timeout) {
+    private void expireOverdue() {
+        List<Call<?>> calls;
+        synchronized (this) {
+            calls = Stream.concat(Stream.concat(active.stream(), deferred.stream()), queue.stream())
+                    .toList();
+        }
+        long now = time.nanoTime();
+        for (Call<?> call : calls) {
+            long remaining = call.remaining(now);
+            if (remaining > 0) {
+                timeouts.checkIn(remaining);
+            } else {
+                expire(call);
+            }
+        }
+    }
+
+    private void expire(Call<?> call) {
         boolean isAwaited = call.end();
         boolean hasBegun = call.hasBegun();
         dequeue(call);
@@ -132,7 +149,7 @@ public final class ConnectionPool {
             Schedulers.boundedElastic().schedule(call::abort);
         }
         if (isAwaited) {
-            call.report(connector.failure(timedOut(timeout), !hasBegun));
+            call.report(connector.failure(timedOut(call.timeout), !hasBegun));
         }
     }
 
@@ -185,7 +202,6 @@ public final class ConnectionPool {
                 }
                 attempt(call, attempt, session, generation);
             }
-            call.timeout.dispose();
         } catch (RuntimeException e) {
             call.fail(e);
         } catch (Error e) {

@@ -90,9 +90,9 @@ public record Database(ConnectionPool pool, SessionSetup setup, Duration timeout
 
     private <T> Mono<T> submit(Call.Kind kind, long bytes, Work<T> work) {
         Mono<T> result = Mono.create(sink -> {
-            Call<T> call = new Call<>(kind, OVERHEAD_BYTES + bytes, setup, work, sink);
+            Call<T> call = new Call<>(this, kind, OVERHEAD_BYTES + bytes, work, sink);
             sink.onCancel(() -> pool.cancel(call));
-            pool.submit(call, timeout);
+            pool.submit(call);
         });
         return Handoff.fromIo(result, DetachedScheduler.INSTANCE);
     }

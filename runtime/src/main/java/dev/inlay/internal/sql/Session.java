@@ -224,7 +224,7 @@ public final class Session implements AutoCloseable {
     }
 
     private Markers markers(String sql) {
-        if (!sql.contains("$1")) {
+        if (sql.indexOf('$') < 0) {
             return Markers.inOrder(sql);
         }
         if (numbered.size() >= MAX_CACHED) {

@@ -139,6 +139,16 @@ final class ChangeSet {
         return checks.stream().anyMatch(check -> check.condition().equals(Condition.ABSENT.name()));
     }
 
+    boolean hasChecks() {
+        return !checks.isEmpty();
+    }
+
+    /** Whether each write sets a key that is not checked, as when an actor saves behind its fence. */
+    boolean onlyUpserts() {
+        return writes.entrySet().stream()
+                .allMatch(write -> write.getValue().effect() == Effect.SET && !checkedKeys.contains(write.getKey()));
+    }
+
     /** Those that are written. */
     String[] keys() {
         return writes.keySet().toArray(String[]::new);

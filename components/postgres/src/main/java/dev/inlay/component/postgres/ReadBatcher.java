@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * While there are connections, a read has a statement of its own; the reads that would have to wait for one share a statement. That starts
+ * A lone read has a statement of its own; concurrent reads share a statement. That starts
  * after all of them have, so each sees what was committed before it.
  */
 final class ReadBatcher {
@@ -61,9 +61,7 @@ final class ReadBatcher {
         // A key that is not valid Unicode would come back as another one.
         return Mono.using(
                 running::incrementAndGet,
-                count -> count < database.pool().size() || !Unicode.isValid(key)
-                        ? alone.apply(key)
-                        : readInBatch(key, alone),
+                count -> count == 1 || !Unicode.isValid(key) ? alone.apply(key) : readInBatch(key, alone),
                 count -> running.decrementAndGet());
     }
 

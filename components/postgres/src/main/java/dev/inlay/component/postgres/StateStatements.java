@@ -34,6 +34,10 @@ final class StateStatements {
 
     /** See {@link ChangeSet}. Returns the numbers of the checks that have failed. */
     final String change;
+    /** The same for changes that only set keys without a check of their own. Each part of a statement costs time, also an unused one. */
+    final String checkAndSet;
+    /** The same for such changes without any check. It leaves out some parameters, which the driver of R2DBC does not accept. */
+    final String setAll;
 
     /**
      * Locks rows until the end of the transaction, and inserts the missing ones as expired, so that {@link #change} cannot collide.
@@ -68,7 +72,11 @@ final class StateStatements {
                 + layout.touch() + " where t.key = $1 and " + layout.etag + " = $5" + alive;
         delete = "delete" + from + "t.key = $1";
         deleteIfMatch = delete + " and " + layout.etag + " = $2" + alive;
-        change = change(table);
+        change = change(table, true);
+        checkAndSet = change(table, false);
+        setAll = insertInto(table) + " select " + valuesOfWrite(layout)
+                + " from unnest($4::text[], $5::text[], $6::bytea[], $7::boolean[], $8::bigint[])"
+                + " w(key, kind, content, is_binary, ttl) order by w.key" + onConflict(layout);
         reserve = insertInto(table) + " select k, " + layout.values("'0'::bytea", "false")
                 + ", 'epoch' from unnest($1::text[]) k order by k on conflict (key) do update set " + layout.expiry
                 + " = null where false";
@@ -86,11 +94,16 @@ final class StateStatements {
      * claim, which has no value, is inserted as an expired row. So is a transaction's delete of a row that the statement does not see:
      * another transaction, for which this one waits, may have inserted it.
      */
-    private static String change(StateTable table) {
+    private static String change(StateTable table, boolean hasOtherWrites) {
         StateLayout layout = table.layout();
-        String values = "w.key, " + layout.values("w.content", "w.is_binary")
-                + ", case when w.kind <> 'SET' then 'epoch' else " + expiry("w.ttl") + " end";
-        return """
+        String otherWrites = """
+                ,
+                inserted as (
+                  %5$s select %6$s from writes w where w.kind in ('SET', 'CLAIM') and w.is_checked and not w.is_locked order by w.key),
+                deleted as (
+                  delete from %1$s where key = any(array(select key from writes where kind <> 'SET' and is_locked)))
+                """;
+        String checksAndUpserts = """
                 with checks as materialized (
                   select * from unnest($1::text[], $2::text[], $3::bytea[], $10::integer[])
                     with ordinality c(key, kind, operand, change, number)),
@@ -115,20 +128,24 @@ final class StateStatements {
                   where w.change not in (select change from failed)),
                 upserted as (
                   %5$s select %6$s from writes w where w.kind = 'SET' and (w.is_locked or not w.is_checked)
-                    or w.kind = 'ERASE' and not w.is_locked order by w.key %7$s),
-                inserted as (
-                  %5$s select %6$s from writes w where w.kind in ('SET', 'CLAIM') and w.is_checked and not w.is_locked order by w.key),
-                deleted as (
-                  delete from %1$s where key = any(array(select key from writes where kind <> 'SET' and is_locked)))
-                select number::integer from failed order by number""".formatted(
+                    or w.kind = 'ERASE' and not w.is_locked order by w.key %7$s)
+                """;
+        return (checksAndUpserts + (hasOtherWrites ? otherWrites : "")
+                        + "select number::integer from failed order by number")
+                .formatted(
                         table.name(),
                         layout.isAlive(),
                         layout.etag,
                         layout.bytes(),
                         insertInto(table),
-                        values,
+                        valuesOfWrite(layout),
                         onConflict(layout),
                         layout.isBinary);
+    }
+
+    private static String valuesOfWrite(StateLayout layout) {
+        return "w.key, " + layout.values("w.content", "w.is_binary") + ", case when w.kind <> 'SET' then 'epoch' else "
+                + expiry("w.ttl") + " end";
     }
 
     private static String expiry(String milliseconds) {

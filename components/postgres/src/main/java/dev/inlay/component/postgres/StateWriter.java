@@ -67,9 +67,15 @@ final class StateWriter {
 
     private Mono<List<ChangeSet.Check>> failedChecks(List<Change> changes) {
         ChangeSet set = new ChangeSet(layout, changes);
-        Mono<List<ChangeSet.Check>> write =
-                sql.query(statements.change, row -> set.check(row.require(0, Integer.class)), set.parameters());
-        if (sql instanceof CallerConnection) {
+        boolean isOfCaller = sql instanceof CallerConnection;
+        boolean onlyUpserts = set.onlyUpserts();
+        Mono<List<ChangeSet.Check>> write = onlyUpserts && !set.hasChecks() && !isOfCaller
+                ? sql.update(statements.setAll, set.parameters()).thenReturn(List.of())
+                : sql.query(
+                        onlyUpserts ? statements.checkAndSet : statements.change,
+                        row -> set.check(row.require(0, Integer.class)),
+                        set.parameters());
+        if (isOfCaller) {
             return set.canCollide()
                     ? sql.update(statements.reserve, (Object) set.keys()).then(write)
                     : write;

@@ -6,10 +6,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import reactor.core.publisher.Mono;
 
 /**
- * Gives a change a statement of its own while there are connections. The changes that would have to wait for one share a statement and a
+ * Gives a lone change a statement of its own. Concurrent changes share a statement and a
  * commit, transactions too. A change that meets a lock leaves both ways, so that it holds up nobody but the other writers of its keys.
  */
 final class WriteBatcher {
+
+    private static final int LARGE_BYTES = 16 << 10;
 
     private final Database database;
     private final StateWriter writer;
@@ -44,10 +46,15 @@ final class WriteBatcher {
     private Mono<Void> writeAtOnce(Change change) {
         return Mono.using(
                 running::incrementAndGet,
-                count -> count < database.pool().size()
+                count -> count <= maxAlone(change)
                         ? writer.write(change)
                         : database.withTimeout(batcher.add(change)).then(change.outcome()),
                 count -> running.decrementAndGet());
+    }
+
+    /** A statement costs more than a small row, but large rows are faster side by side. */
+    private int maxAlone(Change change) {
+        return change.bytes < LARGE_BYTES ? 1 : database.pool().size() - 1;
     }
 
     private Mono<Void> writeWhenUnlocked(Change change) {

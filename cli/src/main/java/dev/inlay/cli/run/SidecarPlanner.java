@@ -92,12 +92,7 @@ final class SidecarPlanner {
      * @param configuration files with Configurations
      */
     AppPlan plan(
-            AppPlan application,
-            Path directory,
-            SettingValues app,
-            SettingValues common,
-            List<Path> resources,
-            List<Path> configuration) {
+            AppPlan application, Path directory, AppSettings settings, List<Path> resources, List<Path> configuration) {
         Map<String, String> environment = new LinkedHashMap<>(application.environment());
         environment.keySet().retainAll(SHARED_VARIABLES);
         environment.putAll(UserLocale.ofThisProcess());
@@ -106,7 +101,7 @@ final class SidecarPlanner {
         resources.forEach(folder -> command.add("--resources-path=" + folder));
         command.add("--app-id=" + application.appId());
         for (Setting setting : PASSED_ON) {
-            String value = value(setting, app.has(setting) ? app : common);
+            String value = value(setting, settings.source(setting));
             if (!value.isEmpty()) {
                 command.add(setting.flag() + "=" + value);
             }
@@ -123,7 +118,7 @@ final class SidecarPlanner {
                 directory,
                 command,
                 environment,
-                app.destination(Setting.DAPRD_LOG_DESTINATION, common, LogDestination.file),
+                settings.app().destination(Setting.DAPRD_LOG_DESTINATION, settings.common(), LogDestination.file),
                 AppPlan.logs(application.directory(), application.appId(), "daprd"),
                 null,
                 Lifecycle.PLAIN,

@@ -318,6 +318,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- For the routing rules of the runtimes that tests connect to the scheduler. -->
+          <groupId>org.projectnessie.cel</groupId>
+          <artifactId>cel-standalone</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.projectreactor.tools</groupId>
           <artifactId>blockhound</artifactId>
           <scope>test</scope>

@@ -11,19 +11,26 @@ import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 
-/** Creates the scheduler of an instance that is no member of a cluster. It takes over the jobs that an earlier topology has left. */
+/** Creates the scheduler of an instance that is no member of a cluster. */
 final class RuntimeScheduler {
 
     private RuntimeScheduler() {}
 
-    static JobScheduler create(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
+    /** The scheduler that the builder's addresses name. */
+    static JobScheduler configured(
+            InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
+        ActorStore store = new ActorStore(registry, builder.defaultActorStore);
+        return JobSchedulers.create(
+                builder.scheduler, builder.options.app(), store, connector, builder.readiness, builder.time);
+    }
+
+    /** Lets the {@link #configured} scheduler first take over the jobs that an earlier topology has left. */
+    static JobScheduler withTakeover(JobScheduler own, InlayRuntimes.Builder builder, ComponentRegistry registry) {
         AppIdentity app = builder.options.app();
         ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         ClusterSettings cluster = builder.cluster;
         FormerCluster former =
                 cluster == null ? null : new ApplicationJobs(ClusterTopology.store(cluster, registry), app).asSource();
-        JobScheduler own =
-                JobSchedulers.create(builder.scheduler, app, store, connector, builder.readiness, builder.time);
         return SchedulerMoves.to(own, builder.scheduler, builder.schedulerFile, former, app, store, builder.time);
     }
 }

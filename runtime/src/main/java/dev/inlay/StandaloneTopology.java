@@ -23,7 +23,8 @@ record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCrede
 
     private static JobScheduler scheduler(
             InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
-        JobScheduler local = RuntimeScheduler.create(builder, registry, connector);
+        JobScheduler local = RuntimeScheduler.withTakeover(
+                RuntimeScheduler.configured(builder, registry, connector), builder, registry);
         return builder.probesForSecondInstance
                 ? new SoleScheduler(
                         local, builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time)

@@ -35,7 +35,7 @@ sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPl
         return builder.placement.mode() == ServiceAddresses.Mode.LOCAL
                         && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL
                 ? new StandaloneTopology(builder, registry, connector)
-                : new ControlPlaneTopology(builder, registry, connector);
+                : ControlPlaneTopology.of(builder, registry, connector);
     }
 
     /** Null if actors are disabled. */
@@ -80,7 +80,7 @@ sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPl
     /** Sets the listener for the addresses of members that have left or were evicted. */
     default void onMemberGone(Consumer<PeerAddress> listener) {}
 
-    /** Gives the subscriptions access to the routing rules of the other members. */
+    /** Gives the subscriptions access to the routing rules of the other instances. */
     default void shareRoutingRules(RuleDirectory.User subscriptions) {}
 
     /** As {@link InlayRuntime#clusterStatus}. */

@@ -61,8 +61,14 @@ public final class ReactiveCalls {
      * {@link io.grpc.StatusRuntimeException}.
      */
     public static <Q, A> Flux<A> stream(Channel channel, MethodDescriptor<Q, A> method, Q request) {
+        return stream(channel, method, request, CallOptions.DEFAULT);
+    }
+
+    /** The same with options, for example to limit the size of a response. */
+    public static <Q, A> Flux<A> stream(
+            Channel channel, MethodDescriptor<Q, A> method, Q request, CallOptions options) {
         return Flux.create(sink -> {
-            ClientCall<Q, A> call = channel.newCall(method, CallOptions.DEFAULT);
+            ClientCall<Q, A> call = channel.newCall(method, options);
             sink.onCancel(() -> call.cancel("no longer subscribed", null));
             ClientCalls.asyncServerStreamingCall(call, request, new StreamForwarder<>(sink));
         });

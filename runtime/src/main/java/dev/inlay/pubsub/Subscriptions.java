@@ -178,10 +178,10 @@ final class Subscriptions implements TopicRegistry {
             return Mono.empty();
         }
         isStarted = true;
+        // Before the first delivery, which may need the rules of the others.
+        Mono<Void> advertised = deliveries.peers().advertise(wanted());
         update();
-        return deliveries
-                .peers()
-                .advertise(active.stream().map(ActiveSubscription::subscription).toList());
+        return advertised;
     }
 
     /** Also waits for subscriptions that were stopped before. */
@@ -232,12 +232,17 @@ final class Subscriptions implements TopicRegistry {
         subscription.stop().doOnTerminate(() -> stopping.remove(subscription)).subscribe();
     }
 
-    /** Starts what is new and stops what is gone; the others go on, possibly with other routes. */
-    private void update() {
+    private List<Subscription> wanted() {
         List<Subscription> wanted = ofApplication();
         if (context.application().get() == null) {
             wanted.removeIf(subscription -> !handlers.containsAll(subscription));
         }
+        return wanted;
+    }
+
+    /** Starts what is new and stops what is gone; the others go on, possibly with other routes. */
+    private void update() {
+        List<Subscription> wanted = wanted();
         List<ActiveSubscription> next = new ArrayList<>();
         for (ActiveSubscription present : active) {
             Subscription same = wanted.stream()

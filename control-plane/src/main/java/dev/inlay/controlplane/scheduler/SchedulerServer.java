@@ -76,6 +76,7 @@ final class SchedulerServer implements SmartLifecycle {
     private final Membership membership;
     private final SchedulerService service;
     private final FailedTriggerService failedTriggers;
+    private final RuleRelayService ruleRelay;
     private final Disposable.Swap sampling = Disposables.swap();
     private @Nullable GrpcServer server;
     private volatile int port;
@@ -119,6 +120,7 @@ final class SchedulerServer implements SmartLifecycle {
         this.service =
                 new SchedulerService(store, triggers, times, membership.addresses(), authorization, metrics, time);
         this.failedTriggers = new FailedTriggerService(store.failedTriggers(), service, authorization, time);
+        this.ruleRelay = new RuleRelayService(new RuleRegistry(limits.rules()), authorization);
     }
 
     /** @throws AddressUnavailableException if the port is in use */
@@ -145,7 +147,8 @@ final class SchedulerServer implements SmartLifecycle {
                         .permitKeepAliveTime(PERMITTED_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                         .intercept(new CallerIdentity())
                         .addService(service)
-                        .addService(failedTriggers));
+                        .addService(failedTriggers)
+                        .addService(ruleRelay));
         server = next;
         port = ((InetSocketAddress) ServerStart.await(next.start())).getPort();
         sampling.update(Disposables.composite(
@@ -186,6 +189,7 @@ final class SchedulerServer implements SmartLifecycle {
                 .toFuture()
                 .join();
         service.shutDown();
+        ruleRelay.shutDown();
         sampling.dispose();
         membership.stop();
         if (namespaces != null) {

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,7 @@ public final class RemoteJobScheduler implements JobScheduler {
     private final Sinks.Empty<Void> firstHosts = Sinks.empty();
     private final AtomicInteger calls = new AtomicInteger();
     private volatile List<SchedulerHost> hosts = List.of();
+    private Consumer<List<ManagedChannel>> channelListener = channels -> {};
 
     /** What the streams accept; null for nothing. */
     private @Nullable WatchJobsRequest accepted;
@@ -111,6 +113,15 @@ public final class RemoteJobScheduler implements JobScheduler {
         this.readiness =
                 readiness.part("scheduler-watch-hosts").waitingFor("the scheduler at " + String.join(", ", addresses));
         this.time = time;
+    }
+
+    /**
+     * Shares the connections with another service of the schedulers. To be called before {@link #start}.
+     *
+     * @param listener receives a channel to each scheduler after each change, and none on {@link #close}; it must not block
+     */
+    public synchronized void onChannels(Consumer<List<ManagedChannel>> listener) {
+        channelListener = listener;
     }
 
     @Override
@@ -139,6 +150,7 @@ public final class RemoteJobScheduler implements JobScheduler {
             next.add(host);
         }
         hosts = List.copyOf(next);
+        channelListener.accept(next.stream().map(SchedulerHost::channel).toList());
         readiness.ready();
         firstHosts.tryEmitEmpty();
     }
@@ -336,6 +348,7 @@ public final class RemoteJobScheduler implements JobScheduler {
             synchronized (this) {
                 closing = hosts;
                 hosts = List.of();
+                channelListener.accept(List.of());
             }
             closing.forEach(SchedulerHost::close);
         });

@@ -26,11 +26,14 @@ public interface RuleDirectory {
     /**
      * Replaces the rules of this instance, also without a subscriber.
      *
-     * @return completes when the instances with other rules know them, or after a timeout. Never fails
+     * @return completes when they have been sent to the instances with other rules, or after a timeout. Never fails
      */
     Mono<Void> advertise(Map<String, Set<String>> rules);
 
-    /** The rules of all other live instances together. Returns the same object until the members change, so that callers can cache. */
+    /**
+     * The rules of all other live instances together; those that equal the own ones can be left out. Returns the same object until the
+     * members change, so that callers can cache.
+     */
     Map<String, Set<String>> ofOthers();
 
     /** The client of a building block that needs the directory. */

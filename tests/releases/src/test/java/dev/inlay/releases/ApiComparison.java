@@ -25,7 +25,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javassist.CtClass;
 import javassist.CtField;
+import javassist.NotFoundException;
 import javassist.bytecode.AnnotationDefaultAttribute;
 import javassist.bytecode.ClassFile;
 
@@ -70,12 +72,37 @@ final class ApiComparison {
         // Supertypes in optional dependencies. One of ours that is missing is reported as removed.
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         ApiComparison comparison = new ApiComparison();
-        new JarArchiveComparator(options)
-                .compare(before.archives(), after.archives()).stream()
-                        .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW)
-                        .filter(type -> !isInternal(type.getFullyQualifiedName()))
-                        .forEach(comparison::add);
+        List<JApiClass> types = new JarArchiveComparator(options).compare(before.archives(), after.archives());
+        types.stream()
+                .filter(type -> !wasUnreachable(type, types))
+                .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW)
+                .filter(type -> !isInternal(type.getFullyQualifiedName()))
+                .forEach(comparison::add);
         return comparison.breaks;
+    }
+
+    /** A member of a package-private interface is public, but another package can name it only through a public subtype. */
+    private static boolean wasUnreachable(JApiClass type, List<JApiClass> all) {
+        try {
+            CtClass outer = type.getOldClass().isPresent()
+                    ? type.getOldClass().orElseThrow().getDeclaringClass()
+                    : null;
+            if (outer == null || !javassist.Modifier.isPackage(outer.getModifiers())) {
+                return false;
+            }
+            for (CtClass other :
+                    all.stream().flatMap(each -> each.getOldClass().stream()).toList()) {
+                boolean isVisible = other.getName().startsWith(outer.getPackageName() + ".")
+                        && !other.getName().startsWith(outer.getName() + "$")
+                        && Modifier.isPublic(other.getModifiers());
+                if (isVisible && other.subtypeOf(outer)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (NotFoundException unknown) {
+            return false;
+        }
     }
 
     private void add(JApiClass type) {

@@ -91,6 +91,23 @@ class ApiTests {
     }
 
     @Test
+    void aNestedTypeOfAHiddenInterfaceCountsOnlyIfAPublicTypeInheritsIt(@TempDir Path folder) throws IOException {
+        String plumbing = "package shop.internal; public class Plumbing {}";
+        Side before = jar(folder.resolve("before"), """
+                package shop;
+                public class Api implements Inherited {}
+                interface Inherited { class Named {} }
+                interface Hidden { class Unnamed implements Hidden {} }
+                """, plumbing);
+        Side after = jar(
+                folder.resolve("after"),
+                "package shop; public class Api implements Inherited {} interface Inherited {}",
+                plumbing);
+
+        assertThat(ApiComparison.breaks(before, after)).containsExactly("shop.Inherited$Named CLASS_REMOVED");
+    }
+
+    @Test
     void onlyMembersThatOtherPackagesCanUseAreCompared(@TempDir Path folder) throws IOException {
         String plumbing = "package shop.internal; public class Plumbing {}";
         Side before = jar(folder.resolve("before"), """

@@ -10,6 +10,8 @@ import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
 import io.grpc.Channel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
@@ -88,7 +90,12 @@ public final class PeerTransport {
 
     /** The connection to an address, for calls of any service. It may not be established yet. */
     Channel channel(PeerAddress address, AppIdentity callee) {
-        return connections.get(address, callee).first();
+        ManagedChannel channel = connections.get(address, callee).first();
+        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+            // Callers delay their retries. gRPC's back-off would refuse a restarted host for up to two minutes.
+            channel.resetConnectBackoff();
+        }
+        return channel;
     }
 
     /** Removes the connection to an application at an address; the next call opens a new one. */

@@ -5,6 +5,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.placement.ActorLocation;
+import dev.inlay.placement.MemberPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.internal.QualifiedTypes;
 import java.util.List;
@@ -17,7 +18,7 @@ final class ActorApplications {
     private final Placement placement;
     private final Function<String, @Nullable String> ownAppId;
 
-    /** @param ownAppId for an actor type whose calls must stay in this application, its app id; otherwise null */
+    /** @param ownAppId for an actor type that this application can host, its app id; otherwise null */
     ActorApplications(Placement placement, Function<String, @Nullable String> ownAppId) {
         this.placement = placement;
         this.ownAppId = ownAppId;
@@ -35,10 +36,21 @@ final class ActorApplications {
         }
     }
 
-    /** The application that the caller has chosen, or else this one if it has the type, also while it hosts no actors yet. */
+    /**
+     * The application that the caller has chosen, or else this one if it has the type, also while it hosts no actors yet. Only a cluster
+     * has that default; see {@link dev.inlay.placement.internal.TypeCollisions}.
+     */
     Target target(ActorKey actor, MessageHeaders headers) {
-        String chosen = headers.first(ActorClient.APP_ID_HEADER);
-        return new Target(actor, chosen == null || chosen.isEmpty() ? ownAppId.apply(actor.type()) : chosen);
+        Target chosen = chosen(actor, headers);
+        return chosen.appId() == null && placement instanceof MemberPlacement
+                ? new Target(actor, ownAppId.apply(actor.type()))
+                : chosen;
+    }
+
+    /** The choice of the caller, which stays in the request up to the actor's host. */
+    static Target chosen(ActorKey actor, MessageHeaders headers) {
+        String appId = headers.first(ActorClient.APP_ID_HEADER);
+        return new Target(actor, appId == null || appId.isEmpty() ? null : appId);
     }
 
     /** An actor that passes on the headers of its call must not pass on the choice of its caller. */

@@ -7,7 +7,6 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
-import dev.inlay.placement.MemberPlacement;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobTarget;
@@ -93,11 +92,8 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     context.app(), placement, hosting, active, router, states, context.scheduler(), context.time());
         }
 
-        /** Only a cluster keeps applications apart; see {@code TypeCollisions}. */
         private @Nullable String ownAppId(String type) {
-            return placement instanceof MemberPlacement && hosting.canHost(type)
-                    ? context.app().appId()
-                    : null;
+            return hosting.canHost(type) ? context.app().appId() : null;
         }
 
         private Mono<Void> remind(DueJob job) {

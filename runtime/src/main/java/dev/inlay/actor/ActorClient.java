@@ -58,6 +58,9 @@ public interface ActorClient {
      * A client that calls only the actors of one application, for an actor type that several applications of a cluster have. Without
      * it, a caller reaches the actors of its own application, or else those of the only application that hosts the type.
      *
+     * <p>A placement service spreads a type over the hosts of all applications. There, a call of this client fails if its actor is placed
+     * in another application.
+     *
      * @throws IllegalArgumentException if the app id is empty
      */
     default ActorClient ofApplication(String appId) {

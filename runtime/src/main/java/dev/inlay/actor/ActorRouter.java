@@ -136,10 +136,9 @@ final class ActorRouter implements IncomingActorCalls {
     /** Calls a method of an actor, wherever it is. */
     Mono<InvokeResponse> call(ActorKey actor, InvokeRequest request) {
         Target target = applications.target(actor, request.headers());
-        return telemetry.observeActorCall(
-                actor.type(), actor.id(), ActorApplications.withoutChoice(request), traced -> admitted(
-                                actor, traced, permit -> withRetries(actor, () -> attempt(target, traced, permit)))
-                        .onErrorMap(ActorRouter::failed));
+        return telemetry.observeActorCall(actor.type(), actor.id(), request, traced -> admitted(
+                        actor, traced, permit -> withRetries(actor, () -> attempt(target, traced, permit)))
+                .onErrorMap(ActorRouter::failed));
     }
 
     private Mono<InvokeResponse> attempt(Target target, InvokeRequest request, RefCountedPermit permit) {
@@ -374,7 +373,7 @@ final class ActorRouter implements IncomingActorCalls {
                 permit);
         Mono<InvokeResponse> response = actors.call(actor, call, isHere, turn -> turn.actor()
                 .host()
-                .invoke(actor, request.withHeaders(turn.addTo(request.headers()))));
+                .invoke(actor, ActorApplications.withoutChoice(request.withHeaders(turn.addTo(request.headers())))));
         // The caller's time includes the wait for the turn, whose own time starts when it begins.
         Duration limit = type.settings().callTimeout();
         return limit == null
@@ -444,6 +443,10 @@ final class ActorRouter implements IncomingActorCalls {
     @Override
     public Mono<InvokeResponse> invoke(String type, String id, InvokeRequest request) {
         ActorKey actor = new ActorKey(type, id);
+        if (applications.isForeign(ActorApplications.chosen(actor, request.headers()))) {
+            // By the caller's table, another application has this address.
+            return Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED));
+        }
         return telemetry.observeReceivedActorCall(type, id, request, traced -> admitted(
                         actor,
                         traced,

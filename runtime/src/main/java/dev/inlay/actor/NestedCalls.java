@@ -62,8 +62,13 @@ final class NestedCalls {
 
     private Mono<InvokeResponse> forward(ActorKey actor, InvokeRequest request) {
         ActorLocation previous = placement.drainingHost(actor.type(), actor.id());
-        return previous == null
-                ? Mono.empty()
+        if (previous == null) {
+            return Mono.empty();
+        }
+        ActorApplications.Target target = ActorApplications.chosen(actor, request.headers());
+        // It cannot wait either, because the turn there may be waiting for it.
+        return !target.accepts(previous)
+                ? Mono.error(ActorApplications.otherApplication(target, previous))
                 : remote.invoke(previous.address(), previous.appId(), actor.type(), actor.id(), request)
                         .onErrorComplete(
                                 error -> error instanceof PeerException failure && ActorRouter.isRefused(failure));

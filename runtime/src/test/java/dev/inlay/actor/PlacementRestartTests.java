@@ -52,6 +52,8 @@ class PlacementRestartTests {
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
     private final TimeSource time = TimeSource.of(clock);
     private final List<String> events = new ArrayList<>();
+    private final List<InvokeRequest> sent = new ArrayList<>();
+    private final List<InvokeRequest> received = new ArrayList<>();
     private final Sinks.One<InvokeResponse> slow = Sinks.one();
     private final Service service = new Service();
     private final PlacementClient placement =
@@ -99,6 +101,7 @@ class PlacementRestartTests {
         public Mono<InvokeResponse> invoke(
                 PeerAddress address, String appId, String type, String id, InvokeRequest request) {
             events.add("remote " + request.method());
+            sent.add(request);
             return Mono.just(OK);
         }
 
@@ -115,6 +118,7 @@ class PlacementRestartTests {
         @Override
         public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
             events.add("local " + request.method());
+            received.add(request);
             return request.method().equals("slow") ? slow.asMono() : Mono.just(OK);
         }
 
@@ -152,10 +156,44 @@ class PlacementRestartTests {
     }
 
     private void assign(long version, String... hosts) {
+        assign(assignment(version, hosts));
+    }
+
+    private void assign(Assignment.Builder assignment) {
+        service.stream.tryEmitNext(
+                PlacementMessage.newBuilder().setAssignment(assignment).build());
+        clock.advanceTime();
+    }
+
+    /** Version 2, in which the other host belongs to this application. */
+    private static Assignment.Builder sharedWith(String appId) {
+        return assignment(2, SELF)
+                .addHosts(
+                        AssignedHost.newBuilder().setName(OTHER).setAppId(appId).addActorTypes("Cart"));
+    }
+
+    /** The other host has had all carts, and may still run them. */
+    private void takeOverCartsFrom(String appId) {
+        assign(sharedWith(appId)
+                .addHeldActors(HeldActors.newBuilder()
+                        .setActorType("Cart")
+                        .addHosts(OTHER)
+                        .addHolders(OTHER)));
+    }
+
+    private void reportAsDrainingOnOther(ActorKey cart) {
+        Draining.Builder report = Draining.newBuilder()
+                .setVersion(2)
+                .addActors(DrainingActor.newBuilder().setType("Cart").setId(cart.id()));
         service.stream.tryEmitNext(PlacementMessage.newBuilder()
-                .setAssignment(assignment(version, hosts))
+                .setDrainingHost(DrainingHost.newBuilder().setName(OTHER).setDraining(report))
                 .build());
         clock.advanceTime();
+    }
+
+    private void hostReentrantCarts() {
+        instance.client(ActorRegistry.class)
+                .register(List.of(new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(2), 32)), new Carts());
     }
 
     private void disconnect(Status reason) {
@@ -172,10 +210,24 @@ class PlacementRestartTests {
     }
 
     private CompletableFuture<InvokeResponse> call(ActorKey actor, String method) {
+        return call(actor, new InvokeRequest("", "PUT", method));
+    }
+
+    private CompletableFuture<InvokeResponse> call(ActorKey actor, InvokeRequest request) {
         CompletableFuture<InvokeResponse> response =
-                actors.invoke(actor, new InvokeRequest("", "PUT", method)).toFuture();
+                actors.invoke(actor, request).toFuture();
         clock.advanceTime();
         return response;
+    }
+
+    private static InvokeRequest choosing(String appId, String method) {
+        return new InvokeRequest("", "PUT", method).withHeader(ActorClient.APP_ID_HEADER, appId);
+    }
+
+    /** Lets the built-in retries pass. */
+    private void assertFails(CompletableFuture<InvokeResponse> call, String message) {
+        clock.advanceTimeBy(Duration.ofSeconds(5));
+        assertThat(call).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining(message);
     }
 
     private void finishSlowCall() {
@@ -298,36 +350,93 @@ class PlacementRestartTests {
 
     @Test
     void aCallOfAReentrantChainIsForwardedToTheHostThatStillRunsTheActor() {
-        instance.client(ActorRegistry.class)
-                .register(List.of(new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(2), 32)), new Carts());
+        hostReentrantCarts();
         ActorKey cart = cart(true);
-        service.stream.tryEmitNext(PlacementMessage.newBuilder()
-                .setAssignment(assignment(2, SELF, OTHER)
-                        .addHeldActors(HeldActors.newBuilder()
-                                .setActorType("Cart")
-                                .addHosts(OTHER)
-                                .addHolders(OTHER)))
-                .build());
+        takeOverCartsFrom("lab");
         CompletableFuture<InvokeResponse> inner = actors.invoke(
                         cart, new InvokeRequest("", "PUT", "add").withHeader(ActorRouter.CHAIN_HEADER, "chain"))
                 .toFuture();
         assertThat(inner).isNotDone();
 
-        Draining.Builder report = Draining.newBuilder()
-                .setVersion(2)
-                .addActors(DrainingActor.newBuilder().setType("Cart").setId(cart.id()));
-        service.stream.tryEmitNext(PlacementMessage.newBuilder()
-                .setDrainingHost(DrainingHost.newBuilder().setName(OTHER).setDraining(report))
-                .build());
-        clock.advanceTime();
+        reportAsDrainingOnOther(cart);
 
         assertThat(inner).isCompletedWithValue(OK);
         assertThat(events).containsExactly("remote add");
     }
 
     @Test
-    void aTypeThatThisApplicationSharesWithAnotherIsReportedOnceWithBothNames() {
+    void aCallWithAChosenApplicationGoesOnlyToHostsOfThatApplication() {
+        ActorKey own = cart(true);
+        ActorKey other = cart(false);
+        assign(sharedWith("wholesale"));
+
+        assertThat(call(own, choosing("lab", "own"))).isCompletedWithValue(OK);
+        assertThat(call(other, choosing("wholesale", "other"))).isCompletedWithValue(OK);
+        assertFails(call(own, choosing("wholesale", "wrong")), "placement gives the actor to the application 'lab'");
+        assertFails(call(other, choosing("lab", "wrong")), "placement gives the actor to the application 'wholesale'");
+
+        assertThat(events).containsExactly("local own", "remote other");
+        assertThat(sent.get(0).headers().first(ActorClient.APP_ID_HEADER)).isEqualTo("wholesale");
+        assertThat(received.get(0).headers().contains(ActorClient.APP_ID_HEADER))
+                .as("an actor could pass it on")
+                .isFalse();
+    }
+
+    @Test
+    void aWaitingCallWithAChosenApplicationDoesNotFollowItsActorToAnother() {
         ActorKey cart = cart(false);
+        assign(2, SELF);
+        call(cart, "slow");
+        CompletableFuture<InvokeResponse> waiting = call(cart, choosing("lab", "wrong"));
+
+        assign(sharedWith("wholesale").setVersion(3));
+        finishSlowCall();
+
+        assertFails(waiting, "placement gives the actor to the application 'wholesale'");
+        assertThat(events).containsExactly("local slow", "deactivated");
+    }
+
+    @Test
+    void aCallThatAnotherInstanceMeantForAnEarlierApplicationAtThisAddressIsRefused() {
+        ActorKey cart = cart(true);
+
+        assertFails(
+                instance.port()
+                        .invoke(cart.type(), cart.id(), choosing("wholesale", "wrong"))
+                        .toFuture(),
+                "remote actor moved");
+
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aCallWithAChosenApplicationIsNotForwardedToAPreviousHostOfAnother() {
+        hostReentrantCarts();
+        ActorKey cart = cart(true);
+        takeOverCartsFrom("wholesale");
+        reportAsDrainingOnOther(cart);
+        InvokeRequest nested = choosing("lab", "wrong").withHeader(ActorRouter.CHAIN_HEADER, "chain");
+
+        assertFails(instance.port().invoke(cart.type(), cart.id(), nested).toFuture(), "the application 'wholesale'");
+        assertFails(call(cart, nested), "the application 'wholesale'");
+
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aCallOfAReentrantChainThatChoosesItsOwnApplicationIsForwardedToo() {
+        hostReentrantCarts();
+        ActorKey cart = cart(true);
+        takeOverCartsFrom("lab");
+        reportAsDrainingOnOther(cart);
+
+        assertThat(call(cart, choosing("lab", "add").withHeader(ActorRouter.CHAIN_HEADER, "chain")))
+                .isCompletedWithValue(OK);
+        assertThat(events).containsExactly("remote add");
+    }
+
+    @Test
+    void aTypeThatThisApplicationSharesWithAnotherIsReportedOnceWithBothNames() {
         try (LogLines log = new LogLines("dapr.runtime.actor.placement")) {
             for (int version = 2; version <= 3; version++) {
                 Assignment.Builder shared = assignment(version, SELF)
@@ -349,15 +458,6 @@ class PlacementRestartTests {
                     .asString()
                     .contains("'Cart' is hosted by several applications: lab, wholesale");
         }
-        CompletableFuture<InvokeResponse> chosen = actors.invoke(
-                        cart, new InvokeRequest("", "PUT", "add").withHeader(ActorClient.APP_ID_HEADER, "lab"))
-                .toFuture();
-        clock.advanceTimeBy(Duration.ofSeconds(5));
-        assertThat(chosen)
-                .failsWithin(Duration.ZERO)
-                .withThrowableThat()
-                .withMessageContaining(
-                        "in the application 'lab': placement gives the actor to the application 'wholesale'");
     }
 
     @Test
@@ -374,8 +474,7 @@ class PlacementRestartTests {
 
     @Test
     void aReentrantChainContinuesAfterTheRestart() {
-        instance.client(ActorRegistry.class)
-                .register(List.of(new ActorType("Cart", Duration.ofHours(1), Duration.ofSeconds(2), 32)), new Carts());
+        hostReentrantCarts();
         ActorKey cart = cart(true);
         InvokeRequest outer = new InvokeRequest("", "PUT", "slow").withHeader(ActorRouter.CHAIN_HEADER, "chain");
         CompletableFuture<InvokeResponse> running = actors.invoke(cart, outer).toFuture();

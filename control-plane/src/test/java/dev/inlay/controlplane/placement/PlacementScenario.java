@@ -80,7 +80,7 @@ final class PlacementScenario implements OrderSink {
         placement.receiveStatus(stream(name), host(name), version, now);
     }
 
-    /** Reports draining actors, and returns whether the host is told that placement waits for them. */
+    /** Reports that a host still runs actors that have moved. Returns the {@code waits_for_draining} of its next lease. */
     boolean reportDraining(String name, long version) {
         placement.receiveDraining(stream(name), version, now);
         return placement.waitsForDraining(stream(name));

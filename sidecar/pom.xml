@@ -217,6 +217,8 @@
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>**/module-info.class</exclude>
                     <exclude>**/*.proto</exclude>
+                    <!-- The copy of a driver that is on the class path. -->
+                    <exclude>dev/inlay/component/postgres/internal/postgresql.jar</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -255,4 +255,12 @@ class PostgresApplicationTests {
                         "spring.datasource.hikari.data-source-properties.service=pinned")))
                 .hasStackTraceContaining("has the setting 'service'");
     }
+
+    @Test
+    void a_refusal_names_the_property_that_the_connection_string_comes_from() {
+        assertThatThrownBy(() -> save(application(
+                        STORE, PATIENT, NO_JDBC, "spring.datasource.url=jdbc:" + address() + "?gssEncMode=require")))
+                .hasStackTraceContaining("the parameter 'gssencmode'")
+                .hasStackTraceContaining("the connection string comes from spring.datasource.url");
+    }
 }

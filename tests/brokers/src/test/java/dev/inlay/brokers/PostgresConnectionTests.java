@@ -17,19 +17,27 @@ import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.identity.TestAuthority;
+import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.time.TimeSource;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -105,6 +113,32 @@ class PostgresConnectionTests {
                 .hasMessageContaining("could not be verified");
         assertThat(query(zurich("sslmode=verify-ca&sslrootcert=" + certificate), IS_ENCRYPTED, ""))
                 .isEqualTo("[[true]]");
+    }
+
+    /** Maven leaves the driver out of an application that declares it with the scope {@code test}. */
+    @Test
+    void theComponentsWorkWithoutTheDriverOnTheClassPath(PostgresServer server, @TempDir Path home)
+            throws SQLException {
+        List<String> command = new ArrayList<>(ChildProcess.javaCommand(
+                List.of("-XX:TieredStopAtLevel=1"),
+                ApplicationWithoutDriver.class,
+                "r2dbc:postgresql://postgres@127.0.0.1:" + port + "/" + server.createDatabase(),
+                zurich("sslmode=require&channel_binding=require")));
+        int classPath = command.indexOf("-cp") + 1;
+        command.set(
+                classPath,
+                Stream.of(command.get(classPath).split(File.pathSeparator, -1))
+                        .filter(entry ->
+                                !String.valueOf(Path.of(entry).getFileName()).startsWith("postgresql-"))
+                        .collect(Collectors.joining(File.pathSeparator)));
+
+        try (ChildProcess application =
+                ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve("log.txt"))) {
+            assertThat(application.handle().onExit())
+                    .as(() -> String.join("\n", application.lines()))
+                    .succeedsWithin(Duration.ofMinutes(5));
+            assertThat(application.lines()).contains(ApplicationWithoutDriver.DONE);
+        }
     }
 
     /** Closing a TLS socket waits for its writer, unless the socket has a linger time. */

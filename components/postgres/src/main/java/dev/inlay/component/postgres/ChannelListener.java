@@ -1,15 +1,14 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.postgres.internal.JdbcDriver;
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.time.BlockingThreads;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedScheduler;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import org.postgresql.PGConnection;
-import org.postgresql.PGNotification;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.scheduler.Scheduler;
@@ -77,20 +76,18 @@ record ChannelListener(PostgresConnector connector, Duration timeout, TimeSource
     }
 
     private void receive(Session session, String channel, FluxSink<Optional<String>> sink) throws SQLException {
-        PGConnection connection = session.connection().unwrap(PGConnection.class);
+        JdbcDriver driver = JdbcDriver.get();
         session.connection().setNetworkTimeout(Runnable::run, (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE));
         session.execute("listen " + channel);
         sink.next(Optional.empty());
         long checked = time.nanoTime();
         while (!sink.isCancelled()) {
-            PGNotification[] received = connection.getNotifications((int) CHECK_INTERVAL.toMillis());
-            // Older drivers return null for none.
-            for (PGNotification each : Objects.requireNonNullElse(received, new PGNotification[0])) {
-                sink.next(Optional.of(each.getParameter()));
+            for (String payload : driver.notifications(session.connection(), (int) CHECK_INTERVAL.toMillis())) {
+                sink.next(Optional.of(payload));
             }
             // A connection that only waits would not notice for hours that its server has vanished or was demoted.
             if (time.since(checked).compareTo(CHECK_INTERVAL) >= 0) {
-                PostgresConnector.checkWritable(session);
+                PostgresProbes.checkWritable(session);
                 checked = time.nanoTime();
             }
         }

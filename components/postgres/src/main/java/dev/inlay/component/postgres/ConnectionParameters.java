@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -8,8 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.postgresql.Driver;
-import org.postgresql.PGProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +35,7 @@ final class ConnectionParameters {
     private static final String VERIFY = "sslmode=verify-full, which authenticates the server by its certificate";
 
     private static final List<Restricted> RESTRICTED = List.of(
-            hasSafeChannelBinding()
-                    ? new Restricted("channel_binding", List.of("require", "prefer", "disable"), VERIFY)
-                    : new Restricted(
-                            "channel_binding",
-                            List.of("prefer", "disable"),
-                            VERIFY + "; or org.postgresql:postgresql 42.7.12 or later"),
+            new Restricted("channel_binding", List.of("require", "prefer", "disable"), VERIFY),
             new Restricted("gssencmode", List.of("prefer", "disable"), VERIFY),
             new Restricted("requirepeer", List.of(), "a folder for the socket that only the server can write to"),
             new Restricted("sslcrl", List.of(), "certificates with a short lifetime"),
@@ -78,15 +72,19 @@ final class ConnectionParameters {
     private ConnectionParameters() {}
 
     /** @throws InvalidComponentException if a parameter cannot be honoured */
-    static void check(Map<String, String> parameters) {
+    static void check(Map<String, String> parameters, JdbcDriver driver) {
         for (Restricted each : RESTRICTED) {
             String value = parameters.getOrDefault(each.name(), "");
             if (!value.isEmpty() && !each.values().contains(value)) {
                 throw each.refusal();
             }
         }
-        if (!parameters.getOrDefault("require_auth", "").isEmpty() && !driverHas("requireAuth")) {
-            throw new Restricted("require_auth", List.of(), VERIFY).refusal();
+        // Older drivers can be made to log in without channel binding: CVE-2025-49146 and CVE-2026-54291.
+        if ("require".equals(parameters.get("channel_binding")) && !isAtLeast(driver.version(), 42, 7, 12)) {
+            throw driverTooOld("channel_binding", driver);
+        }
+        if (!parameters.getOrDefault("require_auth", "").isEmpty() && !driver.hasProperty("requireAuth")) {
+            throw driverTooOld("require_auth", driver);
         }
         for (String name : List.of("passfile", "service", "servicefile")) {
             if (parameters.containsKey(name)) {
@@ -108,24 +106,20 @@ final class ConnectionParameters {
         return rest;
     }
 
-    /** Older drivers accept the property, but can be made to log in without channel binding: CVE-2025-49146 and CVE-2026-54291. */
-    @SuppressWarnings("deprecation") // Its replacement is a constant, which the compiler would copy.
-    private static boolean hasSafeChannelBinding() {
-        return isAtLeast(Driver.getVersion(), 42, 7, 12);
+    private static InvalidComponentException driverTooOld(String parameter, JdbcDriver driver) {
+        return new InvalidComponentException("the parameter '" + parameter
+                + "' of the connection string is not enforced by " + driver.version()
+                + " (expected: org.postgresql:postgresql 42.7.12 or later; with Spring Boot's parent, set the Maven"
+                + " property postgresql.version)");
     }
 
-    static boolean isAtLeast(String driver, int... version) {
+    private static boolean isAtLeast(String driver, int... version) {
         int[] found = Pattern.compile("\\d+")
                 .matcher(driver)
                 .results()
                 .mapToInt(number -> Integer.parseInt(number.group()))
                 .toArray();
         return Arrays.compare(found, version) >= 0;
-    }
-
-    /** The application may have an older driver, which would ignore the property. */
-    private static boolean driverHas(String property) {
-        return PGProperty.forName(property) != null;
     }
 
     /**

@@ -3,10 +3,12 @@ package dev.inlay.component.postgres;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.PermanentFailure;
 import dev.inlay.component.internal.LoginRefusedException;
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.Connector.Fault;
 import dev.inlay.internal.sql.PostgresProbes;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,8 +17,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.util.PSQLException;
-import org.postgresql.util.ServerErrorMessage;
 
 /** PostgreSQL could not do something. The message names the database and the cause. */
 @InternalApi
@@ -70,9 +70,9 @@ public final class DatabaseException extends InlayException implements Permanent
     }
 
     private static String reason(Throwable root) {
-        ServerErrorMessage ofServer = root instanceof PSQLException sql ? sql.getServerErrorMessage() : null;
+        String ofServer = root instanceof SQLException sql ? JdbcDriver.get().serverMessage(sql) : null;
         if (ofServer != null) {
-            return String.valueOf(ofServer.getMessage());
+            return ofServer;
         }
         if (root instanceof EOFException) {
             return "the connection was closed";
@@ -104,14 +104,13 @@ public final class DatabaseException extends InlayException implements Permanent
                 || (has(PROTOCOL_VIOLATION) && String.valueOf(getMessage()).contains("authentication failed"));
     }
 
-    /** What the driver would report for a write to a read-only server. */
-    static SQLException readOnly() {
-        return new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
-    }
-
     /** Whether the server is unreachable, is starting or stopping, or is read-only, as during a failover. */
     boolean isUnavailable() {
-        return code.startsWith("08") || code.startsWith("57P") || has(PostgresProbes.READ_ONLY);
+        return fault() != Fault.OTHER;
+    }
+
+    Fault fault() {
+        return PostgresProbes.faultOf(code);
     }
 
     /** Whether the work has certainly not begun: there was no connection, the server is read-only, or a lock was not granted. */

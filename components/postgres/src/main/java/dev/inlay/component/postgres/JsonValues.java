@@ -3,6 +3,7 @@ package dev.inlay.component.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.codec.JsonText;
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,7 +21,6 @@ import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.postgresql.jdbc.PgResultSet;
 
 /** Converts rows to the JSON that Dapr makes of them. A value of another type, or one that JSON lacks, becomes a string with its text. */
 final class JsonValues {
@@ -67,12 +67,12 @@ final class JsonValues {
 
     /** An array with the values of the columns. */
     static byte[] of(ResultSet row) throws SQLException {
-        PgResultSet result = row.unwrap(PgResultSet.class);
+        JdbcDriver driver = JdbcDriver.get();
         StringJoiner json = new StringJoiner(",", "[", "]");
-        for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+        for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
             // Statements that are not prepared on the server have results in PostgreSQL's text format.
-            String text = result.getString(column);
-            json.add(text == null ? "null" : of(result.getColumnOID(column), text));
+            String text = row.getString(column);
+            json.add(text == null ? "null" : of(driver.columnType(row, column), text));
         }
         return json.toString().getBytes(UTF_8);
     }

@@ -2,6 +2,7 @@ package dev.inlay.component.postgres;
 
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.job.internal.sql.JobScope;
@@ -117,7 +118,7 @@ final class PostgresClusterStore implements ClusterStore {
         String tables = sql("%1$sversion, %1$smembers, %1$slist, %1$sdocuments, %1$sjobs, %1$sscheduler_replicas");
         // Opens the connection for renewals while the server has one.
         return server.migrate(format(prefix), List.of(), tables)
-                .then(renewals.read(PostgresConnector::checkWritable))
+                .then(renewals.read(PostgresProbes::checkWritable))
                 .then();
     }
 

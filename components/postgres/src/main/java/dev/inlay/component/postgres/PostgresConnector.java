@@ -1,5 +1,6 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import dev.inlay.internal.sql.Connector;
 import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.Session;
@@ -18,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
-import org.postgresql.PGConnection;
 import reactor.core.scheduler.Schedulers;
 
 /** Opens connections to the host that accepts writes, and detects a pooler in front of it. */
@@ -124,19 +123,18 @@ final class PostgresConnector implements Connector {
             return direct;
         }
         isPooled = true;
-        return Objects.requireNonNull(open(host.url(), host.pooled(), PostgresConnector::checkWritable));
+        return Objects.requireNonNull(open(host.url(), host.pooled(), PostgresProbes::checkWritable));
     }
 
     /** Null if the host is a pooler. */
     private @Nullable Session openDirect(Host host) throws SQLException {
         try {
             return open(host.url(), host.direct(), session -> {
-                int backend = session.connection().unwrap(PGConnection.class).getBackendPID();
-                if (ask(session, PostgresProbes.isPooled(backend))) {
+                if (PostgresProbes.isPooled(session, JdbcDriver.get().backendPid(session.connection()))) {
                     return null;
                 }
                 session.execute(ServerSettings.statement(sessionSettings, false));
-                return checkWritable(session);
+                return PostgresProbes.checkWritable(session);
             });
         } catch (SQLException e) {
             if (String.valueOf(e.getMessage()).contains("unsupported startup parameter")) {
@@ -151,7 +149,7 @@ final class PostgresConnector implements Connector {
             throws SQLException {
         // DriverManager does not see the drivers of a child class loader, so it is only asked for the application's
         // wrappers.
-        Connection connection = new Driver().connect(url, properties);
+        Connection connection = JdbcDriver.get().connect(url, properties);
         Session session = new Session(connection == null ? DriverManager.getConnection(url, properties) : connection);
         Session prepared = null;
         try {
@@ -168,25 +166,9 @@ final class PostgresConnector implements Connector {
         }
     }
 
-    /** Fails as a write would if the server is read-only. */
-    static Session checkWritable(Session session) throws SQLException {
-        if (!ask(session, PostgresProbes.IS_WRITABLE)) {
-            throw DatabaseException.readOnly();
-        }
-        return session;
-    }
-
-    private static boolean ask(Session session, String query) throws SQLException {
-        return session.query(query, row -> row.require(0, Boolean.class)).get(0);
-    }
-
     @Override
     public Fault classify(SQLException error) {
-        DatabaseException failure = DatabaseException.of(address, error);
-        if (failure.has(PostgresProbes.READ_ONLY)) {
-            return Fault.READ_ONLY;
-        }
-        return failure.isUnavailable() ? Fault.DISCONNECTED : Fault.OTHER;
+        return DatabaseException.of(address, error).fault();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
@@ -82,7 +83,7 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
                                 + "' is true, but logging in with an access token is not supported (expected: false, and user with password)");
             }
         }
-        ConnectionParameters.check(settings);
+        ConnectionParameters.check(settings, JdbcDriver.get());
         return new PostgresMetadata(settings, metadata);
     }
 

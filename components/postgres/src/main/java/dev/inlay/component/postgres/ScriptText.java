@@ -1,11 +1,11 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.postgresql.core.Parser;
 
 /**
  * A caller's SQL as a prepared statement of JDBC must have it.
@@ -23,6 +23,7 @@ record ScriptText(String jdbc, List<Integer> indexes, boolean isOneStatement) {
 
     /** Skips quotes and comments with the driver's own rules. */
     static ScriptText of(String sql) {
+        JdbcDriver driver = JdbcDriver.get();
         char[] text = sql.toCharArray();
         Matcher parameter = PARAMETER.matcher(sql).useTransparentBounds(true);
         StringBuilder jdbc = new StringBuilder();
@@ -32,7 +33,7 @@ record ScriptText(String jdbc, List<Integer> indexes, boolean isOneStatement) {
         int start = 0;
         while (start < text.length) {
             char first = text[start];
-            int end = Math.min(lastOfToken(text, start) + 1, text.length);
+            int end = Math.min(driver.lastOfToken(text, start) + 1, text.length);
             boolean isComment = end > start + 1 && (first == '-' || first == '/');
             isOneStatement &= !hasEnded || isComment || first == ';' || Character.isWhitespace(first);
             hasEnded |= first == ';';
@@ -47,16 +48,5 @@ record ScriptText(String jdbc, List<Integer> indexes, boolean isOneStatement) {
             start = end;
         }
         return new ScriptText(jdbc.toString(), List.copyOf(numbers.keySet()), isOneStatement);
-    }
-
-    private static int lastOfToken(char[] text, int start) {
-        return switch (text[start]) {
-            case '\'' -> Parser.parseSingleQuotes(text, start, true);
-            case '"' -> Parser.parseDoubleQuotes(text, start);
-            case '$' -> Parser.parseDollarQuotes(text, start);
-            case '-' -> Parser.parseLineComment(text, start);
-            case '/' -> Parser.parseBlockComment(text, start);
-            default -> start;
-        };
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.SessionSetup;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
@@ -77,7 +78,7 @@ final class Server {
 
     /** Fails unless the server accepts writes. */
     Mono<Void> ping() {
-        return unchanged.read(PostgresConnector::checkWritable).then();
+        return unchanged.read(PostgresProbes::checkWritable).then();
     }
 
     /** See {@link ChannelListener#listen}. */

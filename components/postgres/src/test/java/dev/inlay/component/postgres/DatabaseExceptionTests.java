@@ -6,7 +6,6 @@ import dev.inlay.component.internal.LoginRefusedException;
 import java.net.ConnectException;
 import java.sql.SQLException;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,12 +34,11 @@ class DatabaseExceptionTests {
         return LoginRefusedException.isCauseOf(DatabaseException.ofAll(List.of(ofHosts)));
     }
 
-    @Test
-    void a_read_only_server_is_retryable_and_a_missing_right_is_not() {
-        assertThat(DatabaseException.of("db:5432", DatabaseException.readOnly()).isRetryable())
-                .isTrue();
-        assertThat(DatabaseException.of("db:5432", new SQLException("denied", DatabaseException.NO_RIGHT))
+    @ParameterizedTest
+    @CsvSource({"25006, true", "08006, true", "57P01, true", "25P03, true", "25P02, false", "42501, false"})
+    void a_read_only_server_and_a_lost_session_are_retryable(String code, boolean isRetryable) {
+        assertThat(DatabaseException.of("db:5432", new SQLException("failed", code))
                         .isRetryable())
-                .isFalse();
+                .isEqualTo(isRetryable);
     }
 }

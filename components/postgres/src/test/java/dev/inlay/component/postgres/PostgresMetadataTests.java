@@ -1,8 +1,11 @@
 package dev.inlay.component.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.inlay.component.ComponentMetadata;
+import dev.inlay.component.postgres.internal.JdbcDriver;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,9 +15,21 @@ class PostgresMetadataTests {
 
     @ParameterizedTest
     @CsvSource({"42.7.11, false", "42.6.20, false", "42.7.12, true", "42.10.0, true"})
-    void versionsOfTheDriverAreComparedAsNumbers(String version, boolean isRecent) {
-        assertThat(ConnectionParameters.isAtLeast("PostgreSQL JDBC Driver " + version, 42, 7, 12))
-                .isEqualTo(isRecent);
+    void channelBindingNeedsARecentDriver(String version, boolean isRecent) {
+        JdbcDriver driver = (JdbcDriver) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {JdbcDriver.class},
+                (proxy, method, arguments) -> "PostgreSQL JDBC Driver " + version);
+
+        ConnectionParameters.check(Map.of("channel_binding", "prefer"), driver);
+        Throwable refusal =
+                catchThrowable(() -> ConnectionParameters.check(Map.of("channel_binding", "require"), driver));
+
+        if (isRecent) {
+            assertThat(refusal).isNull();
+        } else {
+            assertThat(refusal).hasMessageContainingAll("channel_binding", version, "42.7.12", "postgresql.version");
+        }
     }
 
     @ParameterizedTest

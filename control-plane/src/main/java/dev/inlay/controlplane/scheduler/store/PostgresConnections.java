@@ -26,14 +26,12 @@ final class PostgresConnections {
         Properties properties = properties(url, given);
         Session session = new Session(DriverManager.getConnection(url, properties));
         try {
-            if (!ask(session, PostgresProbes.IS_WRITABLE)) {
-                throw new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
-            }
+            PostgresProbes.checkWritable(session);
             int backend = session.connection().unwrap(PGConnection.class).getBackendPID();
-            if (!ask(session, PostgresProbes.isPooled(backend))) {
+            if (!PostgresProbes.isPooled(session, backend)) {
                 return session;
             }
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             session.close();
             throw e;
         }
@@ -61,9 +59,5 @@ final class PostgresConnections {
             }
         });
         return properties;
-    }
-
-    private static boolean ask(Session session, String query) throws SQLException {
-        return session.query(query, row -> row.require(0, Boolean.class)).get(0);
     }
 }

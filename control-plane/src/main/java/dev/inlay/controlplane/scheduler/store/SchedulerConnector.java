@@ -12,7 +12,6 @@ import dev.inlay.time.TimeSource;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Properties;
 
 /** Opens connections to the scheduler's database, and creates or migrates its tables. */
@@ -72,15 +71,8 @@ final class SchedulerConnector implements Connector {
     /** SQLite's errors have no SQLSTATE, and leave the connection usable. */
     @Override
     public Fault classify(SQLException error) {
-        String state = Objects.requireNonNullElse(error.getSQLState(), "");
-        if (state.startsWith("08") || state.startsWith("57P") || state.equals("25P03")) {
-            return Fault.DISCONNECTED;
-        }
-        return switch (state) {
-            case PostgresProbes.READ_ONLY -> Fault.READ_ONLY;
-            case "40001", "40P01" -> Fault.DEADLOCK;
-            default -> Fault.OTHER;
-        };
+        String state = error.getSQLState();
+        return "40001".equals(state) || "40P01".equals(state) ? Fault.DEADLOCK : PostgresProbes.faultOf(state);
     }
 
     @Override

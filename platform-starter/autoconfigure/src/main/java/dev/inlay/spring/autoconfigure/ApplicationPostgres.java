@@ -82,13 +82,29 @@ final class ApplicationPostgres {
 
     /** Null if the application has no PostgreSQL. */
     @Nullable String findConnectionString() {
-        String url = ofJdbc("getJdbcUrl", "jdbc-url", "url");
-        if (url != null && url.startsWith(PostgresUrl.JDBC)) {
-            return ofJdbc(url);
+        String url = jdbcUrl();
+        return url == null ? ofR2dbc() : ofJdbc(url);
+    }
+
+    /** Where the connection string comes from, for messages. */
+    String origin() {
+        if (jdbcUrl() == null) {
+            return r2dbc == null ? "spring.r2dbc.url" : "the application's R2dbcConnectionDetails";
         }
+        return jdbc == null ? "spring.datasource.url" : "the application's JdbcConnectionDetails";
+    }
+
+    /** Null unless it is the one to use. That of a wrapper comes after R2DBC. */
+    private @Nullable String jdbcUrl() {
+        String url = ofJdbc("getJdbcUrl", "jdbc-url", "url");
+        return url != null && (url.startsWith(PostgresUrl.JDBC) || (PostgresUrl.isOfWrapper(url) && ofR2dbc() == null))
+                ? url
+                : null;
+    }
+
+    private @Nullable String ofR2dbc() {
         ConnectionFactoryOptions options = r2dbcOptions();
-        String ofR2dbc = options == null ? null : PostgresUrl.ofR2dbc(options);
-        return ofR2dbc == null && url != null && PostgresUrl.isOfWrapper(url) ? ofJdbc(url) : ofR2dbc;
+        return options == null ? null : PostgresUrl.ofR2dbc(options);
     }
 
     private String ofJdbc(String url) {

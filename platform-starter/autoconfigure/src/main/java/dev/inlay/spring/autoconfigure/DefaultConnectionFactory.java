@@ -4,6 +4,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import java.util.HashMap;
 import java.util.List;
@@ -51,13 +52,21 @@ record DefaultConnectionFactory(ComponentFactory factory, Supplier<ApplicationPo
         }
         Map<String, String> values = new HashMap<>(context.metadata().asMap());
         values.put("connectionString", database.get().connectionString());
-        return factory.create(new ComponentContext(
-                context.name(),
-                context.type(),
-                context.version(),
-                ComponentMetadata.of(fields(), values),
-                context.app(),
-                context.time(),
-                context.json()));
+        try {
+            return factory.create(new ComponentContext(
+                    context.name(),
+                    context.type(),
+                    context.version(),
+                    ComponentMetadata.of(fields(), values),
+                    context.app(),
+                    context.time(),
+                    context.json()));
+        } catch (InvalidComponentException e) {
+            // The user has written no connection string, and would look for one.
+            throw String.valueOf(e.getMessage()).contains("of the connection string")
+                    ? new InvalidComponentException(e.getMessage() + "; the connection string comes from "
+                            + database.get().origin())
+                    : e;
+        }
     }
 }

@@ -59,7 +59,7 @@ public final class PostgresSocketFactory extends SocketFactory {
         throw unused();
     }
 
-    private static IOException unused() {
+    static IOException unused() {
         return new IOException("the driver is expected to connect the socket itself");
     }
 }

@@ -10,6 +10,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,13 +20,13 @@ import java.util.List;
 import java.util.Properties;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.postgresql.ssl.WrappedFactory;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * TLS with the parameters and files of libpq. The driver's own factory reads few formats of keys, and does not know the JVM's
  * certificates. The driver instantiates it for each connection, so files can be replaced, and checks the server's name itself.
  */
-public final class PostgresTlsFactory extends WrappedFactory {
+public final class PostgresTlsFactory extends SSLSocketFactory {
 
     /** What it reads, beside {@code sslmode}. */
     public static final List<String> PARAMETERS = List.of(
@@ -40,6 +41,7 @@ public final class PostgresTlsFactory extends WrappedFactory {
     private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
     private final Properties properties;
+    private final SSLSocketFactory factory;
 
     public PostgresTlsFactory(Properties properties) throws IOException {
         this.properties = properties;
@@ -128,7 +130,7 @@ public final class PostgresTlsFactory extends WrappedFactory {
         // Otherwise closing waits for a thread that writes to a server that has vanished, and no timeout could free
         // that thread.
         plain.setSoLinger(true, 1);
-        SSLSocket socket = (SSLSocket) super.createSocket(plain, host, port, closesPlain);
+        SSLSocket socket = (SSLSocket) factory.createSocket(plain, host, port, closesPlain);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(protocols(properties).toArray(String[]::new));
         if ("0".equals(properties.getProperty("sslsni"))) {
@@ -136,5 +138,35 @@ public final class PostgresTlsFactory extends WrappedFactory {
         }
         socket.setSSLParameters(parameters);
         return properties.containsKey(PostgresSocketFactory.KEEPS_TIME_ZONE) ? new FilteredTlsSocket(socket) : socket;
+    }
+
+    @Override
+    public String[] getDefaultCipherSuites() {
+        return factory.getDefaultCipherSuites();
+    }
+
+    @Override
+    public String[] getSupportedCipherSuites() {
+        return factory.getSupportedCipherSuites();
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) throws IOException {
+        throw PostgresSocketFactory.unused();
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
+        throw PostgresSocketFactory.unused();
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) throws IOException {
+        throw PostgresSocketFactory.unused();
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort) throws IOException {
+        throw PostgresSocketFactory.unused();
     }
 }

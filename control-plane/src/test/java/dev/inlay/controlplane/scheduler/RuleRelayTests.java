@@ -173,12 +173,21 @@ class RuleRelayTests implements ClientInterceptor {
     }
 
     @Test
-    void anInstanceWithoutAMatchOpensNoStreamAndDoesNotWait() {
+    void anInstanceWithoutASubscriptionOpensNoStream() {
         SchedulerRules instance = connect(shared.port());
 
-        assertThat(instance.advertise(rules("")).toFuture()).isCompleted();
+        assertThat(instance.advertise(Map.of()).toFuture()).isCompleted();
 
         assertThat(calls).hasValue(0);
+    }
+
+    @Test
+    void anInstanceWithoutAMatchAdvertisesItsRouteAndDoesNotWait() {
+        SchedulerRules old = advertise(PAID, shared.port());
+
+        assertThat(connect(shared.port()).advertise(rules("")).toFuture()).isCompleted();
+
+        eventually().until(() -> old.ofOthers().equals(rules("")));
     }
 
     @Test

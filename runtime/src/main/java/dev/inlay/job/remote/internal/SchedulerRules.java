@@ -20,7 +20,7 @@ import reactor.core.publisher.Sinks;
 
 /**
  * Advertises routing rules through the schedulers of the control plane, with a {@link RuleStream} to each replica. An instance without a
- * {@code match} expression opens no stream. Thread-safe and non-blocking.
+ * subscription opens no stream. Thread-safe and non-blocking.
  */
 public final class SchedulerRules implements RuleDirectory, RuleStream.Listener {
 
@@ -61,13 +61,13 @@ public final class SchedulerRules implements RuleDirectory, RuleStream.Listener 
 
     @Override
     public synchronized Mono<Void> advertise(Map<String, Set<String>> rules) {
-        boolean hasMatch = rules.values().stream().flatMap(Set::stream).anyMatch(match -> !match.isEmpty());
-        Map<String, Set<String>> next = hasMatch ? rules : Map.of();
-        if (next.equals(own)) {
+        if (rules.equals(own)) {
             return Mono.empty();
         }
-        own = next;
+        own = rules;
         answered = Sinks.empty();
+        // Without a match, this instance takes every event, so its start need not wait for the rules of the others.
+        boolean hasMatch = rules.values().stream().flatMap(Set::stream).anyMatch(match -> !match.isEmpty());
         Mono<Void> exchanged = hasMatch ? beginExchange() : Mono.empty();
         reopenStreams();
         return exchanged;

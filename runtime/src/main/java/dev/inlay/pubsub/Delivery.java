@@ -4,8 +4,10 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.MessagePosition;
 import dev.inlay.message.MessageHeaders;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     private static final DeliveryStatus NO_ROUTE = DeliveryStatus.dropped("no route of the subscription matches");
 
+    private static final Duration HAND_BACK_LOG_INTERVAL = Duration.ofMinutes(1);
+
     private final Subscription subscription;
     private final RoutingRules rules;
     private final Predicate<EventEnvelope> isForOtherInstance;
@@ -35,6 +39,7 @@ final class Delivery implements MessageBroker.MessageHandler {
     private final BooleanSupplier isStopping;
     private final boolean isRaw;
     private final boolean skipsFailedRules;
+    private volatile @Nullable Long handBackLoggedAt;
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
@@ -96,7 +101,7 @@ final class Delivery implements MessageBroker.MessageHandler {
                 return notSent(message, event.trace(), Mono.just(DeliveryStatus.rejected("it has expired")));
             }
             if (isForOtherInstance.test(event)) {
-                return notSent(message, event.trace(), Mono.error(new HandBackException()));
+                return handBack(message, event);
             }
             path = route(message, event);
         } catch (CodecException unreadable) {
@@ -109,6 +114,19 @@ final class Delivery implements MessageBroker.MessageHandler {
         return path == null
                 ? notSent(message, event.trace(), Mono.just(NO_ROUTE))
                 : sender.send(new ReceivedEvent(subscription.pubsub(), message, event, isRaw, path));
+    }
+
+    /** Logs now and then, because later events can wait behind this one until the instance stops. */
+    private Mono<DeliveryStatus> handBack(BrokerMessage message, EventEnvelope event) {
+        Long loggedAt = handBackLoggedAt;
+        if (loggedAt == null || context.time().since(loggedAt).compareTo(HAND_BACK_LOG_INTERVAL) >= 0) {
+            handBackLoggedAt = context.time().nanoTime();
+            LOG.info(
+                    "Events of topic {} in {} wait for another instance, which has a route for them",
+                    message.topic(),
+                    subscription.pubsub());
+        }
+        return notSent(message, event.trace(), Mono.error(new HandBackException()));
     }
 
     /** An event that would be lost because a rule fails goes to the next route instead. */
@@ -148,15 +166,5 @@ final class Delivery implements MessageBroker.MessageHandler {
     private Mono<DeliveryStatus> notSent(BrokerMessage message, MessageHeaders trace, Mono<DeliveryStatus> result) {
         return context.telemetry()
                 .observeInbound(PubsubBlock.DELIVERY, subscription.pubsub(), message.topic(), trace, headers -> result);
-    }
-
-    /** Makes the broker deliver the event again. Brokers log its message. */
-    private static final class HandBackException extends RuntimeException {
-
-        private static final long serialVersionUID = 1;
-
-        HandBackException() {
-            super("only another instance of the application has a route for the event", null, false, false);
-        }
     }
 }

@@ -381,6 +381,7 @@ public final class DeliveryEngine<E> {
         private final Entry<E> entry;
         private final Context withSlot = context.put(Slot.class, this);
         private @Nullable AfterFailure afterFailure;
+        private boolean isHandedBack;
 
         Attempt(Entry<E> entry) {
             this.entry = entry;
@@ -422,7 +423,7 @@ public final class DeliveryEngine<E> {
             if (afterFailure == null) {
                 window.succeeded(entry);
             } else {
-                window.failed(entry, afterFailure);
+                window.failed(entry, afterFailure, isHandedBack);
             }
         }
 
@@ -439,7 +440,8 @@ public final class DeliveryEngine<E> {
         @Override
         protected void hookOnError(Throwable error) {
             try {
-                afterFailure = source.failed(entry.event, error);
+                isHandedBack = error instanceof HandBackException;
+                afterFailure = isHandedBack ? source.handedBack(entry.event) : source.failed(entry.event, error);
             } catch (RuntimeException e) {
                 close(e);
             }
@@ -478,7 +480,9 @@ public final class DeliveryEngine<E> {
 
         @Override
         Mono<?> create() {
-            return source.postpone(step.events(), step.failures(), step.pause());
+            return step.isHandedBack()
+                    ? source.release(step.events(), step.failures(), step.pause())
+                    : source.postpone(step.events(), step.failures(), step.pause());
         }
 
         @Override

@@ -31,6 +31,11 @@ public interface EventSource<E> {
         return AfterFailure.RETRY;
     }
 
+    /** The handler has left the event to another instance, with a {@link HandBackException}. Called instead of {@link #failed}. */
+    default AfterFailure handedBack(E event) {
+        return AfterFailure.RETRY;
+    }
+
     /**
      * Takes events back, to add them again after a pause, and no later event of their key before them. Until the result completes,
      * the engine passes each event that is added with this key to this method, too, with no failures. An error ends the engine.
@@ -40,6 +45,11 @@ public interface EventSource<E> {
      */
     default Mono<Void> postpone(List<E> events, int failures, Duration pause) {
         return Mono.error(new UnsupportedOperationException("the source cannot postpone events"));
+    }
+
+    /** Like {@link #postpone}, if the first event was {@linkplain #handedBack handed back}: another instance should get it soon. */
+    default Mono<Void> release(List<E> events, int failures, Duration pause) {
+        return postpone(events, failures, pause);
     }
 
     /** The numbers of the engine may have changed, as {@link DeliveryEngine#room()}. Called often, one call at a time. */

@@ -49,6 +49,9 @@ final class Lane<E> {
     State state = State.OPEN;
     AfterFailure afterFailure = AfterFailure.RETRY;
 
+    /** Whether all events of the last attempt that did not succeed were handed back. */
+    boolean isHandedBack;
+
     /** All its events: waiting, running and failed. */
     int count;
 

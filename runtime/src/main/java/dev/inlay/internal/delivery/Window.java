@@ -38,7 +38,8 @@ final class Window<E> {
     record Wait<E>(Lane<E> lane, Duration pause) implements Step<E> {}
 
     /** Give the events to the source, then call {@link #postponed}. */
-    record Postpone<E>(Lane<E> lane, List<E> events, int failures, Duration pause) implements Step<E> {}
+    record Postpone<E>(Lane<E> lane, List<E> events, int failures, Duration pause, boolean isHandedBack)
+            implements Step<E> {}
 
     /** A resting handler has a slot again: run the action. */
     record Wake<E>(Entry<E> entry, long turn, Runnable action) implements Step<E> {}
@@ -72,7 +73,7 @@ final class Window<E> {
         largest = sequence == 0 ? weight : Math.max(weight, largest - largest / 64);
         Lane<E> lane = key == null ? new Lane<>(null) : lanes.computeIfAbsent(key, Lane::new);
         if (lane.state == State.POSTPONING) {
-            postpone(lane, List.of(event), 0, Duration.ZERO);
+            postpone(new Postpone<>(lane, List.of(event), 0, Duration.ZERO, false));
             return;
         }
         lane.append(new Entry<>(event, lane, sequence++, weight, failures));
@@ -153,7 +154,8 @@ final class Window<E> {
         ended(lane);
     }
 
-    void failed(Entry<E> entry, AfterFailure afterFailure) {
+    /** @param isHandedBack see {@link HandBackException} */
+    void failed(Entry<E> entry, AfterFailure afterFailure, boolean isHandedBack) {
         if (afterFailure == AfterFailure.SKIP) {
             succeeded(entry);
             return;
@@ -168,6 +170,7 @@ final class Window<E> {
             lane.retries++;
         }
         lane.addFailed(entry);
+        lane.isHandedBack = isHandedBack && (lane.state != State.FAILING || lane.isHandedBack);
         lane.state = State.FAILING;
         lane.afterFailure = afterFailure;
         ended(lane);
@@ -189,7 +192,8 @@ final class Window<E> {
     private void backOff(Lane<E> lane) {
         lane.restoreFailed();
         int failures = Objects.requireNonNull(lane.first()).failures;
-        Duration pause = settings.backoff().after(failures);
+        Duration pause =
+                lane.isHandedBack ? HandBackException.PAUSE : settings.backoff().after(failures);
         boolean isCrowded = blocked > settings.window() || blockedBytes > settings.maxBytes() / 2;
         if (lane.afterFailure == AfterFailure.RETRY
                 || (lane.afterFailure == AfterFailure.RETRY_OR_POSTPONE && !isCrowded)) {
@@ -203,13 +207,13 @@ final class Window<E> {
         }
         account(lane, -lane.count, -lane.bytes);
         lane.state = State.POSTPONING;
-        postpone(lane, events, failures, pause);
+        postpone(new Postpone<>(lane, events, failures, pause, lane.isHandedBack));
     }
 
-    private void postpone(Lane<E> lane, List<E> events, int failures, Duration pause) {
-        lane.postponements++;
+    private void postpone(Postpone<E> step) {
+        step.lane().postponements++;
         postponements++;
-        steps.add(new Postpone<>(lane, events, failures, pause));
+        steps.add(step);
     }
 
     void postponed(Lane<E> lane) {

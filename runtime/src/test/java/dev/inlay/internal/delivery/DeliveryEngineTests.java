@@ -155,6 +155,31 @@ class DeliveryEngineTests {
     }
 
     @Test
+    void an_event_that_is_handed_back_is_no_failure_and_comes_again_each_second() {
+        afterFailure = AfterFailure.SKIP;
+        handler = event -> Mono.error(new HandBackException());
+        start(DeliverySettings.of(1, 1, 4)).addAll(events("a:", 2));
+
+        clock.advanceTimeBy(Duration.ofSeconds(60));
+
+        assertThat(started).hasSize(61).containsOnly("a:0");
+    }
+
+    @Test
+    void a_failure_keeps_its_back_off_in_a_batch_with_an_event_that_is_handed_back() {
+        start(DeliverySettings.of(1, 2, 4).withBackoff(Backoff.constant(Duration.ofMinutes(1))))
+                .addAll(events("a:", 2));
+
+        fail("a:1");
+        calls.getOrDefault("a:0", Sinks.empty()).tryEmitError(new HandBackException());
+
+        clock.advanceTimeBy(Duration.ofSeconds(59));
+        assertThat(started).hasSize(2);
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        assertThat(started).hasSize(4);
+    }
+
+    @Test
     void a_long_backlog_of_handlers_that_complete_at_once_does_not_fill_the_stack() {
         DeliveryEngine<String> engine = start(DeliverySettings.of(1, 1, 4));
         engine.addAll(events("a:", 20_000));

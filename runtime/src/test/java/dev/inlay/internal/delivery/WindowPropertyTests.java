@@ -173,7 +173,7 @@ class WindowPropertyTests {
             }
             Entry<Event> entry = running.remove(random.nextInt(running.size()));
             if (entry.event.isPoison() || random.nextInt(5) == 0) {
-                window.failed(entry, afterFailure);
+                window.failed(entry, afterFailure, false);
                 return;
             }
             assertThat(stored.remove(entry.event.number())).isNotNull();

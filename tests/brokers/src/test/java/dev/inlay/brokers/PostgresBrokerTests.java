@@ -4,6 +4,7 @@ import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
@@ -247,6 +248,25 @@ class PostgresBrokerTests {
         eventually(() -> assertThat(rows()).isEqualTo(2));
         subscribe(broker, "orders", "bank", message -> Mono.empty());
         eventually(() -> assertThat(rows()).isZero());
+    }
+
+    @Test
+    void a_message_that_is_handed_back_is_offered_again_without_the_back_off_of_a_failure() {
+        List<String> offered = new CopyOnWriteArrayList<>();
+        MessageBroker broker = open(Map.of("processingTimeout", "2s"));
+        await(broker.createGroup("orders", "shop"));
+        publish(broker, "orders", "first", "some key");
+        publish(broker, "orders", "second", "some key");
+
+        SubscribeRequest request =
+                new SubscribeRequest("orders", "shop", Map.of("redeliveryInitialInterval", "1h"), 1, Mono.never());
+        subscriptions.add(Calls.nonBlocking(broker.subscribe(request, message -> {
+                    offered.add(text(message));
+                    return offered.size() == 1 ? Mono.error(new HandBackException()) : Mono.empty();
+                }))
+                .subscribe());
+
+        eventually(() -> assertThat(offered).startsWith("first", "first").contains("second"));
     }
 
     @Test

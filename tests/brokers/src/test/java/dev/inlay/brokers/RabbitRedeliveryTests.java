@@ -3,6 +3,7 @@ package dev.inlay.brokers;
 import static dev.inlay.testkit.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -84,6 +85,23 @@ class RabbitRedeliveryTests extends RabbitFixture {
         if (!key.isEmpty()) {
             assertThat(received.stream().skip(1).map(Integer::valueOf)).isSorted();
         }
+    }
+
+    @Test
+    void a_message_that_is_handed_back_reaches_another_consumer_without_the_back_off_of_a_failure() throws Exception {
+        MessageBroker old = open(Map.of());
+        SubscribeRequest request = request("handed-back", Map.of("redeliveryInitialInterval", "1h"));
+        subscribe(old, request, message -> {
+            failures.incrementAndGet();
+            return Mono.error(new HandBackException());
+        });
+        awaitConsumers("handed-back", 1);
+        publish(old, "handed-back", "other");
+        eventually(() -> assertThat(failures).hasPositiveValue());
+
+        subscribe(open(Map.of()), request, this::handle);
+
+        eventually(() -> assertThat(received).containsExactly("other"));
     }
 
     @Test

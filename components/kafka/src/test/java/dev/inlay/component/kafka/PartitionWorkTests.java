@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.DeliverySettings;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,6 +101,18 @@ class PartitionWorkTests {
 
         assertThat(begun).containsExactly(10L, 11L);
         assertThat(work.position()).isEqualTo(11);
+    }
+
+    @Test
+    void a_message_that_is_handed_back_is_not_given_up() {
+        PartitionWork work = work(1, null);
+        add(work, 10, 11);
+
+        handler(10).tryEmitError(new HandBackException()).orThrow();
+        scheduler.advanceTimeBy(Duration.ofSeconds(1));
+
+        assertThat(begun).containsExactly(10L, 10L);
+        assertThat(work.position()).isEqualTo(10);
     }
 
     @Test

@@ -36,6 +36,9 @@ final class GroupReader implements EventSource<GroupReader.Item> {
 
     private static final Duration FIRST_RETRY = Duration.ofMillis(100);
 
+    /** Only keeps this member from taking a message again that it has just handed back. */
+    private static final Duration AFTER_HAND_BACK = Duration.ofMillis(100);
+
     /** A member takes more messages at a time when it is fast, and few when it is slow, so that other members get some. */
     private static final int MAX_RUNS = 256;
 
@@ -159,10 +162,10 @@ final class GroupReader implements EventSource<GroupReader.Item> {
                 fetch();
             });
             fetch();
-            return engine.run().then(release()).then(settlements.flush()).doFinally(end -> {
+            return engine.run().then(releaseAll()).then(settlements.flush()).doFinally(end -> {
                 isOpen = false;
                 stopping.dispose();
-                release().subscribe();
+                releaseAll().subscribe();
             });
         });
     }
@@ -186,7 +189,7 @@ final class GroupReader implements EventSource<GroupReader.Item> {
         Mono<Collection<Run>> taking = wanted < limit / 2 || bytes == 0 ? Mono.empty() : take(wanted, bytes);
         taking.subscribe(runs -> add(runs, wanted, bytes), engine::fail, () -> {
             if (!isOpen) {
-                release().subscribe();
+                releaseAll().subscribe();
             } else if (calls.addAndGet(-answered) > 0) {
                 takeNext();
             }
@@ -258,7 +261,7 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     @Override
     public void acknowledge(Item item) {
         if (item.progress().complete(item.index())) {
-            settle(item.progress(), null).subscribe();
+            settle(item.progress(), null, false).subscribe();
         }
     }
 
@@ -282,12 +285,28 @@ final class GroupReader implements EventSource<GroupReader.Item> {
                     Durations.format(pause),
                     ErrorMessages.of(error));
         }
-        settle(progress, error == null ? Duration.ZERO : pause).subscribe();
+        settle(progress, error == null ? Duration.ZERO : pause, error != null).subscribe();
         return Mono.empty();
     }
 
-    /** Never fails: the messages are then redelivered after their lease. */
-    private Mono<Void> settle(Progress progress, @Nullable Duration pause) {
+    @Override
+    public AfterFailure handedBack(Item item) {
+        return AfterFailure.POSTPONE;
+    }
+
+    /** Sets no timer: this member would take the run as soon as it is due, and so always before the others. */
+    @Override
+    public Mono<Void> release(List<Item> items, int failures, Duration pause) {
+        settle(items.get(0).progress(), AFTER_HAND_BACK, false).subscribe();
+        return Mono.empty();
+    }
+
+    /**
+     * Never fails: the messages are then redelivered after their lease.
+     *
+     * @param retries whether this member looks for messages when the pause is over
+     */
+    private Mono<Void> settle(Progress progress, @Nullable Duration pause, boolean retries) {
         if (!held.remove(progress)) {
             return Mono.empty();
         }
@@ -297,7 +316,7 @@ final class GroupReader implements EventSource<GroupReader.Item> {
                 .add(new Settlement(progress.run, done, rest))
                 .onErrorComplete()
                 .then(Mono.fromRunnable(() -> {
-                    if (rest != null && !rest.isZero() && isOpen) {
+                    if (retries && rest != null && isOpen) {
                         fetchAfter(rest);
                     }
                     if (isMore || progress.run.hasKey()) {
@@ -326,8 +345,9 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     }
 
     /** Lets other members have the messages that are not done. */
-    private Mono<Void> release() {
-        return Mono.defer(() -> Mono.when(
-                held.stream().map(progress -> settle(progress, Duration.ZERO)).toList()));
+    private Mono<Void> releaseAll() {
+        return Mono.defer(() -> Mono.when(held.stream()
+                .map(progress -> settle(progress, Duration.ZERO, false))
+                .toList()));
     }
 }

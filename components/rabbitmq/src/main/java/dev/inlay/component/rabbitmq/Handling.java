@@ -31,8 +31,11 @@ final class Handling implements EventSource<Entry> {
     private final Runnable onChange;
     private final Settlement afterFailure;
 
-    /** A requeued message loses its place and the state of its back-off. */
-    private final boolean requeues;
+    /** A requeued message loses its place. */
+    private final boolean isOrdered;
+
+    /** It also loses the state of its back-off. */
+    private final boolean hasOwnBackoff;
 
     private volatile boolean isStopping;
 
@@ -50,7 +53,8 @@ final class Handling implements EventSource<Entry> {
         // A dead letter that cannot be published again must not be lost.
         this.afterFailure =
                 request.group().equals(Subscription.DEAD_LETTER_GROUP) ? Settlement.REQUEUE : settings.afterFailure();
-        this.requeues = !settings.isSingle() && !DeliverySettings.setsBackoff(request.metadata());
+        this.isOrdered = settings.isSingle();
+        this.hasOwnBackoff = DeliverySettings.setsBackoff(request.metadata());
     }
 
     /** From now on no message is given up: an application that is ending has not rejected it. */
@@ -62,9 +66,11 @@ final class Handling implements EventSource<Entry> {
         return isStopping;
     }
 
-    /** A message without key that keeps failing is requeued instead, since another instance may be able to handle it. */
+    /** A message without key that was handed back or keeps failing is requeued instead, since another instance may be able to handle it. */
     Mono<Void> handle(Entry entry) {
-        if (mayRequeue(entry) && entry.isFailingFor(Backoff.STANDARD.max(), time)) {
+        boolean isForOthers =
+                entry.isHandedBack() || (!hasOwnBackoff && entry.isFailingFor(Backoff.STANDARD.max(), time));
+        if (isForOthers && mayRequeue(entry)) {
             settle.accept(entry, Settlement.REQUEUE);
             return Mono.empty();
         }
@@ -72,7 +78,7 @@ final class Handling implements EventSource<Entry> {
     }
 
     private boolean mayRequeue(Entry entry) {
-        return requeues && key(entry) == null && !entry.isPinned();
+        return !isOrdered && key(entry) == null && !entry.isPinned();
     }
 
     @Override
@@ -87,7 +93,7 @@ final class Handling implements EventSource<Entry> {
 
     @Override
     public int failures(Entry entry) {
-        return mayRequeue(entry) && entry.isRedelivered() ? MANY_FAILURES : 0;
+        return !hasOwnBackoff && mayRequeue(entry) && entry.isRedelivered() ? MANY_FAILURES : 0;
     }
 
     @Override
@@ -111,6 +117,12 @@ final class Handling implements EventSource<Entry> {
                 ErrorMessages.of(error));
         settle.accept(entry, afterFailure);
         return AfterFailure.SKIP;
+    }
+
+    @Override
+    public AfterFailure handedBack(Entry entry) {
+        entry.handedBack();
+        return AfterFailure.RETRY;
     }
 
     @Override

@@ -39,6 +39,7 @@ final class Unsettled {
         private long tag;
         private long receivedAt;
         private volatile boolean hasFailed;
+        private volatile boolean isHandedBack;
         private volatile boolean isPinned;
 
         private Entry(BrokerMessage message, boolean isRedelivered, long now) {
@@ -62,6 +63,14 @@ final class Unsettled {
 
         void failed() {
             hasFailed = true;
+        }
+
+        void handedBack() {
+            isHandedBack = true;
+        }
+
+        boolean isHandedBack() {
+            return isHandedBack;
         }
 
         /** Whether it has failed here, and was received at least this long ago. */

@@ -178,6 +178,15 @@ record ConsumerGroup(RedisConnection link, String topic, String name) {
                                 claimed.stream().map(StreamMessage::getId).toList());
     }
 
+    /** Lets a message of a consumer count as idle for the given time. */
+    Mono<Void> markIdle(String consumer, String id, Duration idle) {
+        return link.run(commands -> commands.xclaim(
+                topic,
+                Consumer.from(name, consumer),
+                new XClaimArgs().idle(idle).justid(),
+                id));
+    }
+
     /** Says that a consumer works on messages. Leaves out those that another one has taken over. */
     Mono<Void> keep(String consumer, Collection<String> ids) {
         List<byte[]> arguments = new ArrayList<>(List.of(bytes(name), bytes(consumer)));

@@ -282,6 +282,13 @@ final class StreamConsumer {
         readingPending.thenRun(() -> unfinished.remove(id));
     }
 
+    /** Gives a message up, so that the next search of any consumer finds it. Never fails: it then waits for the timeout. */
+    Mono<Void> release(String id) {
+        return Mono.fromRunnable(() -> finish(id))
+                .then(group.markIdle(name, id, settings.processingTimeout()))
+                .onErrorComplete();
+    }
+
     /** Says regularly that this consumer still works on its messages. Never ends. */
     Mono<Void> keepAlive() {
         return settings.redelivers()

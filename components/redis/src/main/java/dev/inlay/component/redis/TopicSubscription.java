@@ -194,7 +194,24 @@ final class TopicSubscription implements EventSource<StreamEvent> {
         if (key == null) {
             return hasOwnBackoff ? AfterFailure.RETRY_OR_POSTPONE : AfterFailure.POSTPONE;
         }
+        return retryInOrder(key);
+    }
+
+    @Override
+    public AfterFailure handedBack(StreamEvent event) {
+        String key = event.key();
+        return key == null ? AfterFailure.POSTPONE : retryInOrder(key);
+    }
+
+    private AfterFailure retryInOrder(String key) {
         return backlogs.accepts(key) ? AfterFailure.RETRY_OR_POSTPONE : AfterFailure.RETRY;
+    }
+
+    /** Those with a key stay here, because another consumer would lose their order. */
+    @Override
+    public Mono<Void> release(List<StreamEvent> events, int failures, Duration pause) {
+        StreamEvent first = events.get(0);
+        return first.key() == null ? consumer.release(first.id()) : postpone(events, failures, pause);
     }
 
     /** A message without key stays pending, until a consumer takes it over. */

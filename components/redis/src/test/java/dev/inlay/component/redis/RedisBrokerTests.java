@@ -3,6 +3,7 @@ package dev.inlay.component.redis;
 import static dev.inlay.testkit.component.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.process.FreePorts;
@@ -119,6 +120,25 @@ class RedisBrokerTests {
             }
             await(client.broker().publish(new BrokerMessage(topic, new byte[1], Map.of())));
             assertThat(redis().commands().xlen(topic)).isLessThan(200);
+        }
+    }
+
+    @Test
+    void a_message_that_is_handed_back_reaches_another_consumer_before_the_processing_timeout() {
+        AtomicBoolean isHandedBack = new AtomicBoolean();
+        try (BrokerClient old =
+                        BrokerClient.open(redis().address(), "processingTimeout", "1h", "redeliverInterval", "1h");
+                BrokerClient other = BrokerClient.open(redis().address(), "processingTimeout", "1h")) {
+            old.subscribe(topic, message -> {
+                isHandedBack.set(true);
+                return Mono.error(new HandBackException());
+            });
+            publish("new");
+            eventually(() -> assertThat(isHandedBack).isTrue());
+
+            other.subscribe(topic);
+
+            eventually(() -> assertThat(other.received).containsExactly("new"));
         }
     }
 

@@ -185,6 +185,20 @@ final class GroupMember implements EventSource<StoredMessage> {
     public Mono<Void> postpone(List<StoredMessage> rows, int failures, Duration pause) {
         boolean isLonger = hasOwnBackoff && pause.compareTo(settings.retryPause()) > 0;
         long due = failures == 0 ? 0 : now() + (isLonger ? pause : settings.retryPause()).toMillis();
+        return giveBack(rows, due);
+    }
+
+    @Override
+    public AfterFailure handedBack(StoredMessage row) {
+        return AfterFailure.POSTPONE;
+    }
+
+    @Override
+    public Mono<Void> release(List<StoredMessage> rows, int failures, Duration pause) {
+        return giveBack(rows, now() + pause.toMillis());
+    }
+
+    private Mono<Void> giveBack(List<StoredMessage> rows, long due) {
         return transactions
                 .update(session -> {
                     for (StoredMessage row : rows) {

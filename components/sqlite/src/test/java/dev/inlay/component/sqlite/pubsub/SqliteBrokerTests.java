@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.component.sqlite.ShiftedClock;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -87,6 +88,34 @@ class SqliteBrokerTests {
                             .toList());
         }
         assertThat(await(publisher.countWaiting("orders", ""))).isZero();
+    }
+
+    @Test
+    void aMessageThatIsHandedBackReachesAnotherMemberWithThoseOfItsKey() {
+        MessageBroker old = broker();
+        await(old.createGroup("orders", ""));
+        await(old.publish(message("first", Map.of(BrokerMessage.KEY, "ann"))));
+        await(old.publish(message("second", Map.of(BrokerMessage.KEY, "ann"))));
+        List<String> offered = new CopyOnWriteArrayList<>();
+        Calls.nonBlocking(old.subscribe(SubscribeRequest.of("orders"), message -> {
+                    offered.add(text(message));
+                    return Mono.error(new HandBackException());
+                }))
+                .subscribe();
+        await().atMost(Calls.TIMEOUT).until(() -> !offered.isEmpty());
+
+        // For this one the pause is over. The clock of the other stands still.
+        ShiftedClock later = new ShiftedClock();
+        later.putForward(Duration.ofSeconds(2));
+        List<String> received = new CopyOnWriteArrayList<>();
+        Calls.nonBlocking(broker(later.time())
+                        .subscribe(
+                                SubscribeRequest.of("orders"),
+                                message -> Mono.fromRunnable(() -> received.add(text(message)))))
+                .subscribe();
+
+        await().atMost(Calls.TIMEOUT).until(() -> received.size() == 2);
+        assertThat(received).containsExactly("first", "second");
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
- * The {@link JobStore} of an application with one instance, which is its only replica.
+ * The {@link JobStore} of an application with one instance, which claims triggers without a registration.
  *
  * <p>Invariants: {@link #table} has the current version of each job, and the storage follows it, so that jobs continue after a restart.
  * The queues exist only in memory. The progress of a job is written after its trigger and before its next one: a crash can repeat the last
@@ -51,7 +51,6 @@ final class LocalJobStore implements JobStore {
     private final LatestWrites<String> writes = new LatestWrites<>(this::write);
     private final LocalFailedTriggers failed;
     private final AtomicBoolean isStorageFailing = new AtomicBoolean();
-    private volatile List<Replica> replicas = List.of();
 
     /** @param restored is called when a job is scheduled again because its replacement could not be stored */
     LocalJobStore(
@@ -120,25 +119,26 @@ final class LocalJobStore implements JobStore {
 
     @Override
     public Mono<Replica> join(String id, String address) {
-        return Mono.just(new Replica(id, 0, address, 0)).doOnNext(self -> replicas = List.of(self));
+        return noReplicas();
     }
 
     @Override
     public Mono<List<Replica>> renew() {
-        return Mono.fromSupplier(() -> replicas);
+        return noReplicas();
     }
 
     @Override
     public Mono<Void> expel(Replica replica) {
-        return Mono.defer(() -> replicas.contains(replica) ? leave() : Mono.empty());
+        return noReplicas();
     }
 
     @Override
     public Mono<Void> leave() {
-        return run(() -> {
-            replicas = List.of();
-            table.claimed().forEach(table::schedule);
-        });
+        return noReplicas();
+    }
+
+    private static <T> Mono<T> noReplicas() {
+        return Mono.error(new UnsupportedOperationException("a local store has no replicas"));
     }
 
     @Override

@@ -43,10 +43,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** What the kit does not know: Dapr's tables and rows, rights, and the limits of PostgreSQL. */
 class PostgresStateStoreTests {
@@ -272,6 +274,62 @@ class PostgresStateStoreTests {
                 .withThrowableThat()
                 .withCauseInstanceOf(UnexpectedValueException.class);
         assertThat(column("select key from state")).containsExactly("fence");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v2"})
+    void a_fenced_save_sees_that_its_fence_is_being_replaced(String version) throws SQLException {
+        StateStore store = open(version, Map.of());
+        Calls.await(store.bulk(List.of(fence("fence", "old"), fence("model", "new"))));
+        CompletableFuture<Void> late;
+        try (Connection other = server.database("postgres").getConnection();
+                Statement statement = other.createStatement()) {
+            statement.execute(
+                    "begin; update state set value = (select value from state where key = 'model') where key = 'fence'");
+            late = saveBehind(store, fence("fence", "old")).toFuture();
+            awaitBlocked();
+            statement.execute("commit");
+        }
+        assertThat(late)
+                .failsWithin(Calls.TIMEOUT)
+                .withThrowableThat()
+                .withCauseInstanceOf(UnexpectedValueException.class);
+        assertThat(column("select key from state")).containsExactlyInAnyOrder("fence", "model");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v1, expiredate", "v2, expires_at"})
+    void fenced_saves_that_share_a_statement_each_fail_alone(String version, String expiry) {
+        StateStore store = open(version, Map.of());
+        Calls.await(store.bulk(
+                List.of(fence("a", "1"), fence("b", "2"), fence("c", "3"), fence("lost", "3"), fence("expired", "5"))));
+        sql.execute("update state set " + expiry + " = 'epoch' where key = 'expired'");
+        List<StoreSet> fences = List.of(
+                fence("a", "1"),
+                fence("b", "2"),
+                fence("lost", "4"),
+                fence("expired", "5"),
+                fence("missing", "6"),
+                fence("c", "3"));
+
+        List<String> results = Calls.result(Flux.fromIterable(fences)
+                .flatMapSequential(fence -> saveBehind(store, fence)
+                        .thenReturn("saved")
+                        .onErrorReturn(UnexpectedValueException.class, "refused"))
+                .collectList());
+
+        assertThat(results).containsExactly("saved", "saved", "refused", "refused", "refused", "saved");
+        assertThat(column("select key from state where key like '%.data'"))
+                .containsExactlyInAnyOrder("a.data", "b.data", "c.data");
+    }
+
+    private static StoreSet fence(String key, String name) {
+        return new StoreSet(key, StateValue.raw(name.getBytes(UTF_8)));
+    }
+
+    private static Mono<Void> saveBehind(StateStore store, StoreSet fence) {
+        return store.transact(
+                List.of(set(fence.key() + ".data", "1")), List.of(new ExpectedValue(fence.key(), fence.value())));
     }
 
     @ParameterizedTest

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -139,14 +141,28 @@ final class ChangeSet {
         return checks.stream().anyMatch(check -> check.condition().equals(Condition.ABSENT.name()));
     }
 
-    boolean hasChecks() {
-        return !checks.isEmpty();
+    /** Whether each write sets a key, and nothing is checked. */
+    boolean onlyUpserts() {
+        return checks.isEmpty() && setsUncheckedKeys();
     }
 
-    /** Whether each write sets a key that is not checked, as when an actor saves behind its fence. */
-    boolean onlyUpserts() {
-        return writes.entrySet().stream()
-                .allMatch(write -> write.getValue().effect() == Effect.SET && !checkedKeys.contains(write.getKey()));
+    /** Whether each write sets a key, and each check compares the bytes of another key, as when an actor saves behind its fence. */
+    boolean onlyFencedUpserts() {
+        for (Check check : checks) {
+            if (!check.condition().equals(Condition.VALUE.name())) {
+                return false;
+            }
+        }
+        return setsUncheckedKeys();
+    }
+
+    private boolean setsUncheckedKeys() {
+        for (Map.Entry<String, Write> write : writes.entrySet()) {
+            if (write.getValue().effect() != Effect.SET || checkedKeys.contains(write.getKey())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Those that are written. */
@@ -154,20 +170,69 @@ final class ChangeSet {
         return writes.keySet().toArray(String[]::new);
     }
 
-    Object[] parameters() {
-        Collection<Write> all = writes.values();
+    /** Of the writes: keys, encoded values, whether they are binary, milliseconds to live. */
+    Object[] upsertParameters() {
+        return new Object[] {keys(), contents(), binaryFlags(), ttls()};
+    }
+
+    /** Those of {@link #upsertParameters}, the changes of the writes, and of the checks: keys, expected bytes, changes. */
+    Object[] fencedParameters() {
         return new Object[] {
-            checks.stream().map(Check::key).toArray(String[]::new),
-            checks.stream().map(Check::condition).toArray(String[]::new),
-            checks.stream().map(check -> check.operand().bytes()).toArray(byte[][]::new),
-            keys(),
-            all.stream().map(write -> write.effect().name()).toArray(String[]::new),
-            all.stream().map(write -> layout.encode(write.value())).toArray(byte[][]::new),
-            all.stream().map(write -> !write.value().json()).toArray(Boolean[]::new),
-            all.stream().map(Write::ttl).toArray(Long[]::new),
-            writes.keySet().stream().map(checkedKeys::contains).toArray(Boolean[]::new),
-            checks.stream().map(Check::number).toArray(Integer[]::new),
-            all.stream().map(Write::number).toArray(Integer[]::new)
+            keys(), contents(), binaryFlags(), ttls(), changesOfWrites(), keysOfChecks(), operands(), changesOfChecks()
         };
+    }
+
+    Object[] parameters() {
+        return new Object[] {
+            keysOfChecks(),
+            column(checks, Check::condition, String[]::new),
+            operands(),
+            keys(),
+            column(writes.values(), write -> write.effect().name(), String[]::new),
+            contents(),
+            binaryFlags(),
+            ttls(),
+            column(writes.keySet(), checkedKeys::contains, Boolean[]::new),
+            changesOfChecks(),
+            changesOfWrites()
+        };
+    }
+
+    private byte[][] contents() {
+        return column(writes.values(), write -> layout.encode(write.value()), byte[][]::new);
+    }
+
+    private Boolean[] binaryFlags() {
+        return column(writes.values(), write -> !write.value().json(), Boolean[]::new);
+    }
+
+    private Long[] ttls() {
+        return column(writes.values(), Write::ttl, Long[]::new);
+    }
+
+    private Integer[] changesOfWrites() {
+        return column(writes.values(), Write::number, Integer[]::new);
+    }
+
+    private String[] keysOfChecks() {
+        return column(checks, Check::key, String[]::new);
+    }
+
+    private byte[][] operands() {
+        return column(checks, check -> check.operand().bytes(), byte[][]::new);
+    }
+
+    private Integer[] changesOfChecks() {
+        return column(checks, Check::number, Integer[]::new);
+    }
+
+    /** A loop, because a stream costs more than the few rows of a usual statement. */
+    private static <R, V> V[] column(Collection<R> rows, Function<R, V> valueOf, IntFunction<V[]> newArray) {
+        V[] values = newArray.apply(rows.size());
+        int index = 0;
+        for (R row : rows) {
+            values[index++] = valueOf.apply(row);
+        }
+        return values;
     }
 }

@@ -34,10 +34,15 @@ final class StateStatements {
 
     /** See {@link ChangeSet}. Returns the numbers of the checks that have failed. */
     final String change;
-    /** The same for changes that only set keys without a check of their own. Each part of a statement costs time, also an unused one. */
-    final String checkAndSet;
-    /** The same for such changes without any check. It leaves out some parameters, which the driver of R2DBC does not accept. */
+
+    /** For changes that only set keys, without any check. Parameters: {@link ChangeSet#upsertParameters}. */
     final String setAll;
+
+    /**
+     * For changes that set keys if other keys have the expected bytes, as when actors save behind their fences. Parameters: {@link
+     * ChangeSet#fencedParameters}. Returns the numbers of the checks that have failed.
+     */
+    final String setAllFenced;
 
     /**
      * Locks rows until the end of the transaction, and inserts the missing ones as expired, so that {@link #change} cannot collide.
@@ -72,11 +77,10 @@ final class StateStatements {
                 + layout.touch() + " where t.key = $1 and " + layout.etag + " = $5" + alive;
         delete = "delete" + from + "t.key = $1";
         deleteIfMatch = delete + " and " + layout.etag + " = $2" + alive;
-        change = change(table, true);
-        checkAndSet = change(table, false);
-        setAll = insertInto(table) + " select " + valuesOfWrite(layout)
-                + " from unnest($4::text[], $5::text[], $6::bytea[], $7::boolean[], $8::bigint[])"
-                + " w(key, kind, content, is_binary, ttl) order by w.key" + onConflict(layout);
+        change = change(table);
+        setAll = upsertFrom(
+                table, "unnest($1::text[], $2::bytea[], $3::boolean[], $4::bigint[]) w(key, content, is_binary, ttl)");
+        setAllFenced = setAllFenced(table);
         reserve = insertInto(table) + " select k, " + layout.values("'0'::bytea", "false")
                 + ", 'epoch' from unnest($1::text[]) k order by k on conflict (key) do update set " + layout.expiry
                 + " = null where false";
@@ -94,16 +98,9 @@ final class StateStatements {
      * claim, which has no value, is inserted as an expired row. So is a transaction's delete of a row that the statement does not see:
      * another transaction, for which this one waits, may have inserted it.
      */
-    private static String change(StateTable table, boolean hasOtherWrites) {
+    private static String change(StateTable table) {
         StateLayout layout = table.layout();
-        String otherWrites = """
-                ,
-                inserted as (
-                  %5$s select %6$s from writes w where w.kind in ('SET', 'CLAIM') and w.is_checked and not w.is_locked order by w.key),
-                deleted as (
-                  delete from %1$s where key = any(array(select key from writes where kind <> 'SET' and is_locked)))
-                """;
-        String checksAndUpserts = """
+        return """
                 with checks as materialized (
                   select * from unnest($1::text[], $2::text[], $3::bytea[], $10::integer[])
                     with ordinality c(key, kind, operand, change, number)),
@@ -128,24 +125,48 @@ final class StateStatements {
                   where w.change not in (select change from failed)),
                 upserted as (
                   %5$s select %6$s from writes w where w.kind = 'SET' and (w.is_locked or not w.is_checked)
-                    or w.kind = 'ERASE' and not w.is_locked order by w.key %7$s)
-                """;
-        return (checksAndUpserts + (hasOtherWrites ? otherWrites : "")
-                        + "select number::integer from failed order by number")
-                .formatted(
-                        table.name(),
-                        layout.isAlive(),
-                        layout.etag,
-                        layout.bytes(),
-                        insertInto(table),
-                        valuesOfWrite(layout),
-                        onConflict(layout),
-                        layout.isBinary);
+                    or w.kind = 'ERASE' and not w.is_locked order by w.key %7$s),
+                inserted as (
+                  %5$s select %6$s from writes w where w.kind in ('SET', 'CLAIM') and w.is_checked and not w.is_locked order by w.key),
+                deleted as (
+                  delete from %1$s where key = any(array(select key from writes where kind <> 'SET' and is_locked)))
+                select number::integer from failed order by number""".formatted(
+                table.name(),
+                layout.isAlive(),
+                layout.etag,
+                layout.bytes(),
+                insertInto(table),
+                keyAndValue(layout) + ", case when w.kind <> 'SET' then 'epoch' else " + expiry("w.ttl") + " end",
+                onConflict(layout),
+                layout.isBinary);
     }
 
-    private static String valuesOfWrite(StateLayout layout) {
-        return "w.key, " + layout.values("w.content", "w.is_binary") + ", case when w.kind <> 'SET' then 'epoch' else "
-                + expiry("w.ttl") + " end";
+    /**
+     * Spares the rows that are written a lock of their own, which is a third of the time of {@link #change}. So it locks the fences
+     * first, and not all rows in the order of their keys: it is only for callers that give way after a lock timeout.
+     */
+    private static String setAllFenced(StateTable table) {
+        StateLayout layout = table.layout();
+        String writes = """
+                unnest($1::text[], $2::bytea[], $3::boolean[], $4::bigint[], $5::integer[]) w(key, content, is_binary, ttl, change)
+                where w.change <> all(array(select change from failed))""";
+        return """
+                with failed as materialized (
+                  select c.change, c.number
+                  from unnest($6::text[], $7::bytea[], $8::integer[]) with ordinality c(key, operand, change, number)
+                  where ((c.key, c.operand) in (
+                    select t.key, %s from %s t where t.key = any($6::text[]) and %s order by t.key for update)) is not true),
+                upserted as (%s)
+                select number::integer from failed order by number""".formatted(layout.bytes(), table.name(), layout.isAlive(), upsertFrom(table, writes));
+    }
+
+    private static String upsertFrom(StateTable table, String writes) {
+        return insertInto(table) + " select " + keyAndValue(table.layout()) + ", " + expiry("w.ttl") + " from " + writes
+                + " order by w.key" + onConflict(table.layout());
+    }
+
+    private static String keyAndValue(StateLayout layout) {
+        return "w.key, " + layout.values("w.content", "w.is_binary");
     }
 
     private static String expiry(String milliseconds) {

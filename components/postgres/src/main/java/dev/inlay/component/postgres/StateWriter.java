@@ -1,5 +1,6 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Sql;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.InvalidEtagException;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
@@ -67,18 +69,20 @@ final class StateWriter {
 
     private Mono<List<ChangeSet.Check>> failedChecks(List<Change> changes) {
         ChangeSet set = new ChangeSet(layout, changes);
-        boolean isOfCaller = sql instanceof CallerConnection;
-        boolean onlyUpserts = set.onlyUpserts();
-        Mono<List<ChangeSet.Check>> write = onlyUpserts && !set.hasChecks() && !isOfCaller
-                ? sql.update(statements.setAll, set.parameters()).thenReturn(List.of())
-                : sql.query(
-                        onlyUpserts ? statements.checkAndSet : statements.change,
-                        row -> set.check(row.require(0, Integer.class)),
-                        set.parameters());
-        if (isOfCaller) {
+        Function<Row, ChangeSet.Check> failedCheck = row -> set.check(row.require(0, Integer.class));
+        if (sql instanceof CallerConnection) {
+            Mono<List<ChangeSet.Check>> write = sql.query(statements.change, failedCheck, set.parameters());
             return set.canCollide()
                     ? sql.update(statements.reserve, (Object) set.keys()).then(write)
                     : write;
+        }
+        Mono<List<ChangeSet.Check>> write;
+        if (set.onlyUpserts()) {
+            write = sql.update(statements.setAll, set.upsertParameters()).thenReturn(List.of());
+        } else if (set.onlyFencedUpserts() && !(sql instanceof LockWaits)) {
+            write = sql.query(statements.setAllFenced, failedCheck, set.fencedParameters());
+        } else {
+            write = sql.query(statements.change, failedCheck, set.parameters());
         }
         return write.retryWhen(ON_COLLISION);
     }

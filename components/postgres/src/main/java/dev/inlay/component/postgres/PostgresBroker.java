@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,10 +106,14 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
                         every(EXPIRY_INTERVAL, table.expire())))));
     }
 
+    /** With jitter: instances that poll in step would let the same one take a message that it has handed back, again and again. */
     private Disposable every(Duration interval, Mono<Void> work) {
-        return Flux.interval(interval, timing.time().scheduler())
-                .onBackpressureDrop()
-                .concatMap(tick -> work.onErrorComplete(), 1)
+        long nanos = interval.toNanos();
+        return Mono.defer(() -> Mono.delay(
+                        Duration.ofNanos(nanos - ThreadLocalRandom.current().nextLong(nanos / 5 + 1)),
+                        timing.time().scheduler()))
+                .then(work.onErrorComplete())
+                .repeat()
                 .subscribe();
     }
 

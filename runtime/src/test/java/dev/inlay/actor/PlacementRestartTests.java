@@ -386,7 +386,7 @@ class PlacementRestartTests {
     void aWaitingCallWithAChosenApplicationDoesNotFollowItsActorToAnother() {
         ActorKey cart = cart(false);
         assign(2, SELF);
-        call(cart, "slow");
+        assertThat(call(cart, "slow")).isNotDone();
         CompletableFuture<InvokeResponse> waiting = call(cart, choosing("lab", "wrong"));
 
         assign(sharedWith("wholesale").setVersion(3));

@@ -263,4 +263,15 @@ class PostgresApplicationTests {
                 .hasStackTraceContaining("the parameter 'gssencmode'")
                 .hasStackTraceContaining("the connection string comes from spring.datasource.url");
     }
+
+    @Test
+    void an_empty_ssl_parameter_demands_tls_as_it_does_for_the_applications_driver() {
+        assertThatThrownBy(() -> save(application(
+                        STORE,
+                        "inlay.components.statestore.init-timeout=2s",
+                        NO_JDBC,
+                        "spring.datasource.url=jdbc:" + address() + "?ssl=",
+                        "spring.datasource.username=postgres")))
+                .hasStackTraceContaining("does not support SSL");
+    }
 }

@@ -1,6 +1,8 @@
 package dev.inlay.component.postgres;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.component.postgres.internal.PostgresTlsFactory;
 import dev.inlay.identity.KeyAlgorithm;
@@ -74,6 +76,20 @@ class ClientKeyTests {
                         .doesNotThrowAnyException();
             }
         }
+    }
+
+    @Test
+    void a_binary_key_is_refused_with_a_version_of_tls_that_the_driver_would_not_enforce(@TempDir Path folder)
+            throws Exception {
+        Properties properties = new Properties();
+        properties.put(
+                "sslkey",
+                Files.write(folder.resolve("client.pk8"), new byte[] {0x30, 0}).toString());
+        assertThat(PostgresTlsFactory.check(properties)).isFalse();
+
+        properties.put("ssl_min_protocol_version", "TLSv1.3");
+
+        assertThatThrownBy(() -> PostgresTlsFactory.check(properties)).hasMessageContaining("PEM");
     }
 
     private static URLClassLoader withoutBouncyCastle() throws Exception {

@@ -83,6 +83,8 @@ final class PostgresUrl {
             String[] pair = parameter.split("=", 2);
             settings.put(pair[0], pair.length < 2 ? "true" : decode(pair[1]));
         }
+        // As the driver reads it.
+        settings.replace("ssl", "", "true");
         boolean hasHost = parts[0].startsWith("//");
         String[] address = (hasHost ? parts[0].substring(2) : "localhost/" + parts[0].replace("/", "")).split("/", 2);
         put(settings, "database", address.length < 2 ? null : decode(address[1]));

@@ -55,8 +55,13 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
      * @throws IllegalArgumentException if a value is invalid, or a file is missing
      */
     public static boolean check(Properties properties) {
-        protocols(properties);
+        List<String> protocols = protocols(properties);
         if (properties.containsKey("sslkey") && !text(properties, "sslkey").contains("-----BEGIN")) {
+            if (!protocols.contains("TLSv1.2")) {
+                throw new IllegalArgumentException(
+                        "ssl_min_protocol_version cannot be enforced with an sslkey in DER or"
+                                + " PKCS#12 (expected: the key as a PEM file)");
+            }
             return false;
         }
         if (properties.containsKey("sslkey") || hasRootFile(properties)) {

@@ -34,9 +34,23 @@ public final class Session implements AutoCloseable {
 
     private record Prepared(PreparedStatement statement, Markers markers) {}
 
-    /** Executes a statement whose parameters are bound, and closes its result. Returns how many rows it has changed. */
+    /** Executes a statement whose parameters are bound, and closes its result. Returns how many rows it has changed or read. */
     private interface Execution {
         long run(Statement statement) throws SQLException;
+    }
+
+    private interface PreparedWork<T> {
+        T run(PreparedStatement statement, Markers markers) throws SQLException;
+    }
+
+    /** Reads the current row of a result, and returns whether the next one is wanted. */
+    private interface RowAction {
+        boolean run() throws SQLException;
+    }
+
+    /** Reads the current row of a result, and returns its size in bytes. */
+    public interface SizedRead {
+        long run() throws SQLException;
     }
 
     public Session(Connection connection) {
@@ -87,14 +101,13 @@ public final class Session implements AutoCloseable {
 
     /** Executes a statement once for each array of parameters, and returns how many rows each execution has changed. */
     public long[] batch(String sql, List<@Nullable Object[]> parameters) throws SQLException {
-        Markers markers = markers(sql);
-        try (PreparedStatement statement = connection.prepareStatement(markers.sql())) {
+        return runPrepared(sql, true, (statement, markers) -> {
             for (@Nullable Object[] each : parameters) {
                 markers.bind(statement, each);
                 statement.addBatch();
             }
             return Arrays.stream(statement.executeBatch()).asLongStream().toArray();
-        }
+        });
     }
 
     /** All rows of a statement. */
@@ -118,13 +131,7 @@ public final class Session implements AutoCloseable {
                     ? prepared.executeQuery()
                     : statement.executeQuery(sql)) {
                 Row row = new JdbcRow(result);
-                boolean wantsMore = true;
-                while (wantsMore && result.next()) {
-                    wantsMore = read.test(row);
-                }
-                return 0;
-            } catch (JdbcRow.ReadFailure e) {
-                throw e.failure;
+                return readWhile(result, () -> read.test(row));
             }
         });
     }
@@ -142,19 +149,34 @@ public final class Session implements AutoCloseable {
             statement.setFetchSize(FIRST_FETCH_ROWS);
             ResultSet result = statement.executeQuery();
             Row row = new JdbcRow(result);
-            long largest = 0;
-            while (result.next()) {
-                largest = Math.max(largest, read.applyAsLong(row));
-                result.setFetchSize(fetchRows(largest));
-            }
-        } catch (JdbcRow.ReadFailure e) {
-            throw e.failure;
+            readInParts(result, () -> read.applyAsLong(row));
         }
     }
 
-    /** How many rows to fetch next, if the largest one so far had this size. */
-    public static int fetchRows(long largestBytes) {
-        return (int) Math.min(MAX_FETCH_ROWS, FETCH_BYTES / (largestBytes + 1) + 1);
+    /**
+     * Reads all rows of a result, and returns their number. Fetches about a megabyte at a time, going by the largest row so far. The
+     * statement should have the fetch size {@link #FIRST_FETCH_ROWS}.
+     */
+    public static long readInParts(ResultSet result, SizedRead read) throws SQLException {
+        long[] largest = {0};
+        return readWhile(result, () -> {
+            largest[0] = Math.max(largest[0], read.run());
+            result.setFetchSize((int) Math.min(MAX_FETCH_ROWS, FETCH_BYTES / (largest[0] + 1) + 1));
+            return true;
+        });
+    }
+
+    /** Returns how many rows were read. */
+    private static long readWhile(ResultSet result, RowAction action) throws SQLException {
+        try {
+            long count = 0;
+            for (boolean wantsMore = true; wantsMore && result.next(); count++) {
+                wantsMore = action.run();
+            }
+            return count;
+        } catch (JdbcRow.ReadFailure e) {
+            throw e.failure;
+        }
     }
 
     /** Commits all statements of the work, or none. Within a transaction, the work becomes a part of that. */
@@ -185,34 +207,45 @@ public final class Session implements AutoCloseable {
     }
 
     private long run(String sql, @Nullable Object[] parameters, Execution execution) throws SQLException {
-        if (cache != null && (cache.size() < MAX_CACHED || cache.containsKey(sql))) {
-            return runCached(cache, sql, parameters, execution);
-        }
-        if (parameters.length == 0) {
+        if (parameters.length == 0 && cacheFor(sql) == null) {
             try (Statement statement = connection.createStatement()) {
                 statement.setEscapeProcessing(false);
                 return execution.run(statement);
             }
         }
-        Markers markers = markers(sql);
-        try (PreparedStatement statement = connection.prepareStatement(markers.sql())) {
+        return runPrepared(sql, parameters.length > 0, (statement, markers) -> {
             markers.bind(statement, parameters);
             return execution.run(statement);
+        });
+    }
+
+    /** Null if there is no cache, or if it has no room for this statement. */
+    private @Nullable Map<String, Prepared> cacheFor(String sql) {
+        return cache != null && (cache.size() < MAX_CACHED || cache.containsKey(sql)) ? cache : null;
+    }
+
+    private <T> T runPrepared(String sql, boolean hasParameters, PreparedWork<T> work) throws SQLException {
+        Map<String, Prepared> statements = cacheFor(sql);
+        if (statements != null) {
+            return runCached(statements, sql, hasParameters, work);
+        }
+        Markers markers = markers(sql);
+        try (PreparedStatement statement = connection.prepareStatement(markers.sql())) {
+            return work.run(statement, markers);
         }
     }
 
     /** A statement is prepared again after a failure, because the driver may have closed it or left it locked. */
-    private long runCached(Map<String, Prepared> cache, String sql, @Nullable Object[] parameters, Execution execution)
+    private <T> T runCached(Map<String, Prepared> cache, String sql, boolean hasParameters, PreparedWork<T> work)
             throws SQLException {
         Prepared prepared = cache.get(sql);
         if (prepared == null) {
-            Markers markers = parameters.length == 0 ? Markers.inOrder(sql) : markers(sql);
+            Markers markers = hasParameters ? markers(sql) : Markers.inOrder(sql);
             prepared = new Prepared(connection.prepareStatement(markers.sql()), markers);
             cache.put(sql, prepared);
         }
         try {
-            prepared.markers().bind(prepared.statement(), parameters);
-            long result = execution.run(prepared.statement());
+            T result = work.run(prepared.statement(), prepared.markers());
             // The statement would keep large values in memory.
             prepared.statement().clearParameters();
             return result;

@@ -113,16 +113,11 @@ record BindingStatement(String sql, ScriptText text, JsonParameters parameters) 
     }
 
     private static long read(ResultSet result, Consumer<byte[]> rows) throws SQLException {
-        long count = 0;
-        long largest = 0;
-        while (result.next()) {
+        return Session.readInParts(result, () -> {
             byte[] row = JsonValues.of(result);
             rows.accept(row);
-            count++;
-            largest = Math.max(largest, row.length);
-            result.setFetchSize(Session.fetchRows(largest));
-        }
-        return count;
+            return row.length;
+        });
     }
 
     /** For each parameter whether it is an array. The driver does not know that of a domain. */

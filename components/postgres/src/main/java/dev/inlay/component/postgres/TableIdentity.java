@@ -48,8 +48,7 @@ final class TableIdentity {
     }
 
     private Mono<Place> placeOf(Sql connection) {
-        return connection
-                .query(QUERY, row -> new Place(row.require(0, String.class), row.get(1, String.class)), name)
-                .map(rows -> rows.get(0));
+        return connection.queryFirst(
+                QUERY, row -> new Place(row.require(0, String.class), row.get(1, String.class)), name);
     }
 }

@@ -57,6 +57,26 @@ class StatementCacheTests {
     }
 
     @Test
+    void batchesAndSingleExecutionsOfAStatementLeaveNothingToEachOther() throws SQLException {
+        String insert = "INSERT INTO numbers VALUES (?)";
+
+        assertThat(session.batch(insert, List.of(new Object[] {3}, new Object[] {4})))
+                .containsExactly(1, 1);
+        assertThat(session.update(insert, 5)).isEqualTo(1);
+        assertThatExceptionOfType(SQLException.class)
+                .isThrownBy(() -> session.batch(insert, List.of(new Object[] {1}, new Object[] {99})));
+        assertThat(session.update(insert, 6)).isEqualTo(1);
+        assertThat(session.batch(insert, List.of(new Object[] {7}, new Object[] {8})))
+                .containsExactly(1, 1);
+        assertThat(session.batch(insert, List.of())).isEmpty();
+        assertThat(session.batch(insert, List.of(new Object[] {9}, new Object[] {10})))
+                .containsExactly(1, 1);
+
+        assertThat(session.query("SELECT n FROM numbers ORDER BY n", row -> row.require(0, Integer.class)))
+                .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
+    }
+
+    @Test
     void onlyMarkersAreTakenForParameters() throws SQLException {
         assertThat(session.query("SELECT '$1?'", row -> row.require(0, String.class)))
                 .containsExactly("$1?");

@@ -26,6 +26,9 @@ final class Call<T> implements BoundedQueue.Sized {
     /** Zero for none. Outlives a cancellation, because only the timeout frees a thread that waits for a server that has vanished. */
     final Duration timeout;
 
+    /** Whether the pool has acted on the timeout. The work may still be running. */
+    volatile boolean isExpired;
+
     private final long startNanos;
     private final long bytes;
     private final Work<T> work;

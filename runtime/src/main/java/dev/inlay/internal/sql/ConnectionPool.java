@@ -135,13 +135,15 @@ public final class ConnectionPool {
             long remaining = call.remaining(now);
             if (remaining > 0) {
                 timeouts.checkIn(remaining);
-            } else {
+            } else if (!call.isExpired) {
                 expire(call);
             }
         }
     }
 
+    /** Only once for each call: its abort holds its lock, and MariaDB's driver first connects to the server, which may be silent. */
     private void expire(Call<?> call) {
+        call.isExpired = true;
         boolean isAwaited = call.end();
         boolean hasBegun = call.hasBegun();
         dequeue(call);

@@ -41,6 +41,7 @@ class ConnectionPoolTests {
         final Semaphore refusals = new Semaphore(0);
         final List<String> calls = new CopyOnWriteArrayList<>();
         volatile int maxConnections = Integer.MAX_VALUE;
+        volatile Runnable onAbort = () -> {};
 
         @Override
         public String address() {
@@ -59,6 +60,9 @@ class ConnectionPoolTests {
                     getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
                         String name = method.getName();
                         calls.add(name);
+                        if (name.equals("abort")) {
+                            onAbort.run();
+                        }
                         if ((name.equals("close") || name.equals("abort")) && !isClosed.getAndSet(true)) {
                             open.decrementAndGet();
                         }
@@ -141,6 +145,20 @@ class ConnectionPoolTests {
         release.complete(null);
         assertThat(database.run(0, session -> "next").block(LIMIT)).isEqualTo("next");
         assertThat(hasRun).isFalse();
+    }
+
+    @Test
+    void anAbortThatBlocksDelaysNoOtherTimeout() {
+        server.onAbort = release::join;
+        occupyAConnection();
+        clock.advanceTimeBy(TIMEOUT);
+        Awaitility.await().atMost(LIMIT).until(() -> server.calls.contains("abort"));
+        CompletableFuture<String> second = occupyAConnection();
+
+        CompletableFuture<Void> timer = CompletableFuture.runAsync(() -> clock.advanceTimeBy(TIMEOUT));
+
+        assertThat(timer).succeedsWithin(LIMIT);
+        assertThat(second).failsWithin(LIMIT).withThrowableThat().withRootCauseInstanceOf(SQLTimeoutException.class);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -126,6 +127,7 @@ final class SqliteStateStore implements StateStore {
     public Mono<StoredValue> get(StoreGet request) {
         return read(
                 StateError.GET,
+                request.key().length(),
                 connection -> connection.select(request.key(), context.time().now()));
     }
 
@@ -140,7 +142,9 @@ final class SqliteStateStore implements StateStore {
     private record Page(List<StoreGetResult> results, List<StoreGet> rest) {}
 
     private Mono<Page> page(List<StoreGet> requests) {
-        return read(StateError.BULK_GET, connection -> selectPage(connection, requests));
+        long bytes =
+                requests.stream().mapToLong(request -> request.key().length()).sum();
+        return read(StateError.BULK_GET, bytes, connection -> selectPage(connection, requests));
     }
 
     private Page selectPage(StateConnection connection, List<StoreGet> requests) {
@@ -173,6 +177,7 @@ final class SqliteStateStore implements StateStore {
     private Mono<List<String>> keys(String pattern, @Nullable String after) {
         return read(
                 StateError.GET,
+                pattern.length(),
                 connection -> connection.keysLike(
                         pattern, after, PAGE_KEYS, context.time().now()));
     }
@@ -202,8 +207,8 @@ final class SqliteStateStore implements StateStore {
         return write(StateError.TRANSACTION, operations, expected);
     }
 
-    private <T> Mono<T> read(ErrorCode code, StateDatabase.Work<T> work) {
-        return Mono.defer(() -> limited(code, database().read(work)));
+    private <T> Mono<T> read(ErrorCode code, long bytes, StateDatabase.Work<T> work) {
+        return Mono.defer(() -> limited(code, database().read(bytes, work)));
     }
 
     private Mono<Void> write(ErrorCode code, List<StoreOperation> operations) {
@@ -228,6 +233,9 @@ final class SqliteStateStore implements StateStore {
                         TimeoutException.class,
                         e -> new StateStoreUnavailableException(
                                 code, name() + " did not answer within " + settings.timeout(), e))
+                .onErrorMap(
+                        RejectedExecutionException.class,
+                        e -> StateStoreUnavailableException.withoutEffect(code, String.valueOf(e.getMessage()), e))
                 .onErrorMap(SQLException.class, e -> failed(code, e));
     }
 

@@ -1,5 +1,6 @@
 package dev.inlay.component.sqlite;
 
+import dev.inlay.internal.sql.WorkQueue;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.time.BlockingThreads;
@@ -32,6 +33,7 @@ final class StateDatabase {
     private final TimeSource time;
     private final Scheduler writer;
     private final Scheduler readers;
+    private final WorkQueue reads;
     private final StateConnection writing;
     private final StateWriter commits;
     private final Queue<StateConnection> idle = new ConcurrentLinkedQueue<>();
@@ -51,6 +53,7 @@ final class StateDatabase {
         this.writing = writing;
         this.commits = new StateWriter(writing, writer, DetachedScheduler.INSTANCE, time);
         this.readers = inMemory() ? writer : BlockingThreads.create(READERS, name + "-reader");
+        this.reads = new WorkQueue(database.address().displayName(), readers);
     }
 
     /** Work with a connection. */
@@ -97,25 +100,31 @@ final class StateDatabase {
         return database.address().file() == null;
     }
 
-    /** Reads with a connection of its own. */
-    <T> Mono<T> read(Work<T> work) {
-        return on(readers, () -> inMemory() ? work.with(writing) : borrow(work));
+    /**
+     * Reads with a connection of its own.
+     *
+     * @param bytes the memory that the work holds while it waits
+     */
+    <T> Mono<T> read(long bytes, Work<T> work) {
+        Callable<@Nullable T> read = () -> inMemory() ? work.with(writing) : borrow(work);
+        return reads.run(bytes, Mono.<T>fromCallable(SqliteFailures.convertErrors(read)))
+                .publishOn(DetachedScheduler.INSTANCE);
     }
 
-    private static <T> Mono<T> on(Scheduler threads, Callable<@Nullable T> work) {
+    private <T> Mono<T> onWriter(Callable<@Nullable T> work) {
         return Mono.<T>fromCallable(SqliteFailures.convertErrors(work))
-                .subscribeOn(threads)
+                .subscribeOn(writer)
                 .publishOn(DetachedScheduler.INSTANCE);
     }
 
     /** Tests whether the database can be read and, after a failed write, whether it can be written again. */
     Mono<Void> ping() {
-        Mono<Void> reading = read(connection -> {
+        Mono<Void> reading = read(0, connection -> {
                     connection.ping();
                     return true;
                 })
                 .then();
-        Mono<Void> writes = on(writer, () -> {
+        Mono<Void> writes = onWriter(() -> {
                     commits.testWrite();
                     return true;
                 })
@@ -154,7 +163,7 @@ final class StateDatabase {
      * Deletes expired rows, unless another process has done so within this interval. Returns the number of rows, or -1.
      */
     Mono<Long> cleanUp(Duration interval) {
-        return on(writer, () -> writing.cleanUp(time.now(), interval));
+        return onWriter(() -> writing.cleanUp(time.now(), interval));
     }
 
     /** Closes the database after all pending reads and writes. */

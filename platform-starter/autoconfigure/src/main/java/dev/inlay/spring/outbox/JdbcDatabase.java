@@ -1,11 +1,14 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.WorkQueue;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import dev.inlay.time.internal.DetachedThreads;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -55,6 +58,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     private final NamedStatements updates;
     private final Scheduler threads = Schedulers.newBoundedElastic(
             MAX_CONNECTIONS, Integer.MAX_VALUE, DetachedThreads.factory("inlay-outbox"), 60);
+    private final WorkQueue queue = new WorkQueue("the application's database", threads);
 
     private volatile @Nullable String product;
 
@@ -176,8 +180,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public Mono<Long> update(String statement, Map<String, ?> values) {
-        return updates.update(statement, values)
-                .subscribeOn(threads)
+        return queue.run(sizeOf(statement, values), updates.update(statement, values))
                 .retryWhen(Retry.max(READ_ONLY_RETRIES)
                         .filter(JdbcDatabase::isReadOnly)
                         .onRetryExhaustedThrow((retry, last) -> last.failure()));
@@ -192,7 +195,15 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public <T> Mono<List<T>> query(String statement, Map<String, ?> values, Function<Row, T> reader) {
-        return queries.query(statement, values, reader).subscribeOn(threads);
+        return queue.run(sizeOf(statement, values), queries.query(statement, values, reader));
+    }
+
+    private static long sizeOf(String statement, Map<String, ?> values) {
+        long bytes = statement.length();
+        for (Object value : values.values()) {
+            bytes += Database.sizeOf(value instanceof Collection<?> several ? several.toArray() : value);
+        }
+        return bytes;
     }
 
     /** Ends the threads. The connections belong to the application. */

@@ -5,6 +5,7 @@ import dev.inlay.component.sqlite.SqliteDatabase;
 import dev.inlay.component.sqlite.SqliteFailures;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
+import dev.inlay.internal.sql.WorkQueue;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.time.BlockingThreads;
@@ -53,6 +54,7 @@ final class SqliteNameResolver implements NameResolver {
     private final Registration registration;
     private final Disposable.Swap refresh = Disposables.swap();
     private final Scheduler scheduler;
+    private final WorkQueue queue;
 
     /** Cached, because a second call could find the scheduler alive and have its task rejected a moment later. */
     private final Mono<Void> closed = Mono.defer(this::closeOnce).cache();
@@ -71,6 +73,7 @@ final class SqliteNameResolver implements NameResolver {
         this.updateInterval = updateInterval;
         this.time = time;
         this.scheduler = BlockingThreads.create(1, "inlay-names");
+        this.queue = new WorkQueue(database.address().displayName(), scheduler);
     }
 
     @Override
@@ -153,7 +156,7 @@ final class SqliteNameResolver implements NameResolver {
 
     @Override
     public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
-        return on(session -> {
+        return on(appId.length(), session -> {
             List<PeerAddress> found = new ArrayList<>();
             for (String address : table.addresses(session, appId, alive())) {
                 PeerAddress parsed = parse(address);
@@ -222,14 +225,18 @@ final class SqliteNameResolver implements NameResolver {
     }
 
     private <T> Mono<T> on(Work<T> work) {
-        return Mono.<T>fromCallable(SqliteFailures.convertErrors(() -> {
-                    Session open = session;
-                    if (open == null) {
-                        throw new IllegalStateException(describe() + " is not open");
-                    }
-                    return work.run(open);
-                }))
-                .subscribeOn(scheduler);
+        return on(0, work);
+    }
+
+    /** @param bytes the memory that the work holds while it waits */
+    private <T> Mono<T> on(long bytes, Work<T> work) {
+        return queue.run(bytes, Mono.<T>fromCallable(SqliteFailures.convertErrors(() -> {
+            Session open = session;
+            if (open == null) {
+                throw new IllegalStateException(describe() + " is not open");
+            }
+            return work.run(open);
+        })));
     }
 
     private long now() {

@@ -16,8 +16,10 @@ import dev.inlay.component.postgres.PostgresStateStoreFactory;
 import dev.inlay.lock.LockStore;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.state.BulkStateException;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateStore;
+import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
@@ -181,6 +183,28 @@ class PostgresContentionTests {
         }
         assertThat(sql.queryForObject("select count(*) from state where value = '2'", Long.class))
                 .isEqualTo(21);
+    }
+
+    @Test
+    void theTimeoutOfALockedKeySaysHowToFindTheTransaction() throws SQLException {
+        Calls.await(state("v2").set(set("held", "0")));
+        StateStore store =
+                PostgresStores.create("v2", Map.of("connectionString", server.url(database), "timeout", "3s"));
+        components.add(store);
+        try (Connection holder = server.database(database).getConnection();
+                Statement statement = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            statement.execute("update state set value = '1'");
+
+            BulkStateException bulk = (BulkStateException) Calls.failureOf(store.bulk(List.of(set("held", "2"))));
+
+            Throwable failure = bulk.failures().values().iterator().next();
+            assertThat(failure)
+                    .isInstanceOf(StateStoreUnavailableException.class)
+                    .hasMessageContaining("locked by an open transaction");
+            String query = String.valueOf(failure.getMessage()).replaceAll(".*(select .*)\\)", "$1");
+            assertThat(sql.queryForList(query).get(0)).containsEntry("query", "update state set value = '1'");
+        }
     }
 
     @Test

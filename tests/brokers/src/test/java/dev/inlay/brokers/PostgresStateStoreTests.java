@@ -14,6 +14,7 @@ import dev.inlay.state.StateQuery;
 import dev.inlay.state.StateQuery.Compare;
 import dev.inlay.state.StateQuery.Operator;
 import dev.inlay.state.StateStore;
+import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreDelete;
@@ -379,6 +380,20 @@ class PostgresStateStoreTests {
                 .containsExactly("1", "1", "1", "1", "2", "3", "failed", "absent", "absent", "\"xxx");
         assertThat(readAtOnce(store, List.of("a", "a", "a", "zero\0", "none", "NULL")))
                 .containsExactly("1", "1", "1", "failed", "absent", "2");
+    }
+
+    @Test
+    void a_damaged_row_fails_alone() {
+        StateStore store = open("v1", Map.of());
+        sql.execute("insert into state (key, value, isbinary) values ('a', '1', false), ('damaged', '\"?\"', true)");
+
+        assertThat(Calls.failureOf(store.get(new StoreGet("damaged"))))
+                .isInstanceOf(StateStoreException.class)
+                .hasMessageContaining("no string in base64");
+        assertThat(Calls.result(store.bulkGet(List.of(new StoreGet("a"), new StoreGet("damaged")), 1)
+                        .map(result -> result.key() + " " + (result.value() != null))
+                        .collectList()))
+                .containsExactlyInAnyOrder("a true", "damaged false");
     }
 
     /** The beginning of each value. Each reader then overwrites its bytes. */

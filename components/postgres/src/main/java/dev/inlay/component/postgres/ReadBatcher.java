@@ -4,6 +4,7 @@ import dev.inlay.codec.internal.Unicode;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ final class ReadBatcher {
 
     private Mono<Void> readAll(List<Pending> batch) {
         String[] keys = batch.stream().map(pending -> pending.key).toArray(String[]::new);
-        return locks.read(session -> session.query(statements.selectAll, this::row, (Object) keys))
+        return locks.select(statements.selectAll, this::row, (Object) keys)
                 // A single key may be the reason.
                 .onErrorResume(
                         error -> error instanceof DatabaseException known && known.isAboutData(),
@@ -105,7 +106,7 @@ final class ReadBatcher {
         String key = row.require("key", String.class);
         try {
             return new Found(key, row.get(0, Object.class) == null ? null : decode.apply(row));
-        } catch (IllegalArgumentException damaged) {
+        } catch (StateStoreException damaged) {
             return new Found(key, null);
         }
     }

@@ -53,8 +53,8 @@ final class Server {
     }
 
     /** @param database one of this server, with the {@linkplain LockWaits#LOCK_TIMEOUT lock timeout} */
-    LockWaits lockWaits(Database database) {
-        return new LockWaits(database, share.isOneWaiting(), time);
+    LockWaits lockWaits(Database database, String table) {
+        return new LockWaits(database, table, share.isOneWaiting(), time);
     }
 
     /** For work that takes the session as it is, and behind a pooler executes {@link #transactionSettings} itself. */

@@ -1,12 +1,15 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.error.StateError;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.state.InvalidEtagException;
+import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** How the two versions of Dapr's component keep a value. In the fragments of SQL, {@code t} is the table. */
 enum StateLayout {
@@ -48,9 +51,18 @@ enum StateLayout {
                 return StateValue.json(json.getBytes(StandardCharsets.UTF_8));
             }
             if (!json.startsWith("\"")) {
-                throw new IllegalArgumentException("the row is marked as binary, but its value is no string in base64");
+                throw damaged(null);
             }
-            return StateValue.raw(Base64.getDecoder().decode(json.substring(1, json.length() - 1)));
+            try {
+                return StateValue.raw(Base64.getDecoder().decode(json.substring(1, json.length() - 1)));
+            } catch (IllegalArgumentException e) {
+                throw damaged(e);
+            }
+        }
+
+        private StateStoreException damaged(@Nullable Throwable cause) {
+            return new StateStoreException(
+                    StateError.GET, "the row is marked as binary, but its value is no string in base64", cause);
         }
 
         @Override
@@ -136,7 +148,7 @@ enum StateLayout {
 
     abstract byte[] encode(StateValue value);
 
-    /** @throws IllegalArgumentException if the row is damaged */
+    /** @throws StateStoreException if the row is damaged */
     abstract StateValue decode(Row row);
 
     /**

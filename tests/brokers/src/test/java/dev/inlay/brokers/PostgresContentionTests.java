@@ -196,13 +196,20 @@ class PostgresContentionTests {
             holder.setAutoCommit(false);
             statement.execute("update state set value = '1'");
 
-            BulkStateException bulk = (BulkStateException) Calls.failureOf(store.bulk(List.of(set("held", "2"))));
+            Mono<Void> single = store.set(set("held", "2"));
+            Mono<Void> bulk = store.bulk(List.of(set("held", "2")))
+                    .onErrorMap(
+                            BulkStateException.class,
+                            all -> all.failures().values().iterator().next());
 
-            Throwable failure = bulk.failures().values().iterator().next();
-            assertThat(failure)
+            List<Throwable> failures = Calls.result(Flux.just(single, single, bulk)
+                    .flatMap(write -> write.cast(Throwable.class).onErrorResume(Mono::just))
+                    .collectList());
+
+            assertThat(failures).hasSize(3).allSatisfy(failure -> assertThat(failure)
                     .isInstanceOf(StateStoreUnavailableException.class)
-                    .hasMessageContaining("locked by an open transaction");
-            String query = String.valueOf(failure.getMessage()).replaceAll(".*(select .*)\\)", "$1");
+                    .hasMessageContaining("locked by an open transaction"));
+            String query = String.valueOf(failures.get(0).getMessage()).replaceAll(".*(select .*)\\)", "$1");
             assertThat(sql.queryForList(query).get(0)).containsEntry("query", "update state set value = '1'");
         }
     }

@@ -108,6 +108,11 @@ final class LockWaits implements Sql {
         }
     }
 
+    /** Gives the timeout of a call to work that has met a lock, and waits elsewhere for its turn. */
+    <T> Mono<T> withTimeout(Mono<T> work) {
+        return Mono.defer(() -> withTimeout(work, new AtomicBoolean(true)));
+    }
+
     private <T> Mono<T> withTimeout(Mono<T> work, AtomicBoolean isLocked) {
         return database.withTimeout(work)
                 .onErrorMap(

@@ -61,7 +61,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore 
         this.locks = server.lockWaits(database, table.name());
         this.reads = new ReadBatcher(database, locks, statements, this::value);
         this.writer = new StateWriter(locks, table.layout(), statements);
-        this.writes = new WriteBatcher(database, new StateWriter(database, table.layout(), statements), writer);
+        this.writes = new WriteBatcher(database, locks, new StateWriter(database, table.layout(), statements), writer);
         this.identity = new TableIdentity(database, table);
         this.scans =
                 new Limiter("state store " + context.name(), database.pool().size() / 2, QueueLimit.STANDARD);

@@ -14,6 +14,7 @@ final class WriteBatcher {
     private static final int LARGE_BYTES = 16 << 10;
 
     private final Database database;
+    private final LockWaits locks;
     private final StateWriter writer;
     private final StateWriter waitingWriter;
     private final LockedKeys locked = new LockedKeys();
@@ -24,8 +25,9 @@ final class WriteBatcher {
      * @param writer fails when it meets a lock
      * @param waitingWriter waits for locks
      */
-    WriteBatcher(Database database, StateWriter writer, StateWriter waitingWriter) {
+    WriteBatcher(Database database, LockWaits locks, StateWriter writer, StateWriter waitingWriter) {
         this.database = database;
+        this.locks = locks;
         this.writer = writer;
         this.waitingWriter = waitingWriter;
         this.batcher = Batcher.<Change>builder(
@@ -58,7 +60,7 @@ final class WriteBatcher {
     }
 
     private Mono<Void> writeWhenUnlocked(Change change) {
-        return database.withTimeout(locked.inTurn(change.keys, change.bytes, waitingWriter.write(change)));
+        return locks.withTimeout(locked.inTurn(change.keys, change.bytes, waitingWriter.write(change)));
     }
 
     /** Completes when the writes that wait have been executed. */

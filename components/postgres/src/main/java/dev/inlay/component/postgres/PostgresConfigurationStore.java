@@ -64,7 +64,7 @@ final class PostgresConfigurationStore implements ConfigurationStore {
     @Override
     public Mono<Map<String, ConfigurationItem>> get(Set<String> keys, Map<String, String> metadata) {
         // In a transaction, so that the limit of the items ends the reading.
-        return database.transaction(0, session -> {
+        return database.transaction(keys.stream().mapToLong(String::length).sum(), session -> {
             Items items = new Items();
             ToLongFunction<Row> collect = row -> {
                 Map.Entry<String, ConfigurationItem> item = item(row);

@@ -161,7 +161,6 @@ public final class JobWriter {
     private static void execute(Session session, String sql, List<Single> updates) throws SQLException {
         List<@Nullable Object[]> parameters = new ArrayList<>(updates.size());
         updates.forEach(single -> parameters.add(single.update.parameters().get()));
-        // Only a statement that is executed alone is cached by the session.
         long[] changed = parameters.size() == 1
                 ? new long[] {session.update(sql, parameters.get(0))}
                 : session.batch(sql, parameters);

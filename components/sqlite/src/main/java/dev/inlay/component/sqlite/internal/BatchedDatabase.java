@@ -100,7 +100,12 @@ public final class BatchedDatabase {
 
     /** Runs work in a transaction and emits its result after the commit. */
     public <T> Mono<T> run(Work<T> work) {
-        return submit(work, true, 0);
+        return run(0, work);
+    }
+
+    /** The same for work that holds content of this size. */
+    public <T> Mono<T> run(long contentBytes, Work<T> work) {
+        return submit(work, true, contentBytes);
     }
 
     /** The same for work without a result. */

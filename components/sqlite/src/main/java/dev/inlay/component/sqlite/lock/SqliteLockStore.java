@@ -55,7 +55,7 @@ final class SqliteLockStore implements LockStore {
 
     @Override
     public Mono<Long> tryLock(String key, String owner, Duration expiry) {
-        return database.run(session -> {
+        return database.run((long) key.length() + owner.length(), session -> {
             long now = deleteExpired(session);
             if (session.update("INSERT OR IGNORE INTO locks VALUES (?, ?, ?)", key, owner, end(now, expiry)) == 0) {
                 return null;
@@ -68,7 +68,7 @@ final class SqliteLockStore implements LockStore {
 
     @Override
     public Mono<Boolean> renew(String key, String owner, Duration expiry) {
-        return database.run(session -> {
+        return database.run((long) key.length() + owner.length(), session -> {
             long end = end(deleteExpired(session), expiry);
             return session.update("UPDATE locks SET expires = ? WHERE key = ? AND owner = ?", end, key, owner) > 0;
         });
@@ -76,7 +76,7 @@ final class SqliteLockStore implements LockStore {
 
     @Override
     public Mono<UnlockStatus> unlock(String key, String owner) {
-        return database.run(session -> {
+        return database.run((long) key.length() + owner.length(), session -> {
             deleteExpired(session);
             if (session.update("DELETE FROM locks WHERE key = ? AND owner = ?", key, owner) > 0) {
                 return UnlockStatus.SUCCESS;

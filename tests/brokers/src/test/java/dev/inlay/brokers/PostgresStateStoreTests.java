@@ -324,6 +324,26 @@ class PostgresStateStoreTests {
                 .containsExactlyInAnyOrder("a.data", "b.data", "c.data");
     }
 
+    /** A plan is kept while the table grows, and by the index of the expiry it would read all rows. */
+    @ParameterizedTest
+    @ValueSource(strings = {"v1", "v2"})
+    void plans_for_a_table_without_statistics_find_rows_by_their_keys(String version) {
+        StateStore store = open(version, Map.of());
+        Calls.await(store.bulk(IntStream.range(0, 1_000)
+                .<StoreOperation>mapToObj(number -> fence("an actor with a long name " + number, "1"))
+                .toList()));
+        Calls.await(store.set(fence("fence", "1")));
+        Calls.await(saveBehind(store, fence("fence", "1")));
+        Calls.await(
+                store.bulkGet(List.of(new StoreGet("a"), new StoreGet("b")), 2).then());
+        // A connection reports its statistics when it ends.
+        Calls.await(store.close());
+
+        String scans = "select indexrelname from pg_stat_user_indexes where relname = 'state' and idx_scan > ";
+        await().atMost(Calls.TIMEOUT).until(() -> !column(scans + 1).isEmpty());
+        assertThat(column(scans + 0)).containsExactly("state_pkey");
+    }
+
     private static StoreSet fence(String key, String name) {
         return new StoreSet(key, StateValue.raw(name.getBytes(UTF_8)));
     }

@@ -158,8 +158,11 @@ enum StateLayout {
      */
     abstract String canonicalEtag(String key, String etag);
 
-    /** Whether the row has not expired. In a transaction of the application, {@code now()} would be its beginning. */
+    /**
+     * Whether the row has not expired. In a transaction of the application, {@code now()} would be its beginning. No index can answer
+     * this form: with few statistics, the planner would read all rows by the index of the expiry, instead of a few by their keys.
+     */
     String isAlive() {
-        return "(t." + expiry + " is null or t." + expiry + " >= statement_timestamp())";
+        return "coalesce(t." + expiry + " >= statement_timestamp(), true)";
     }
 }

@@ -132,20 +132,21 @@ final class Activation {
                                         wakeups,
                                         Stream.concat(changes.state().stream(), Stream.of(messages))
                                                 .toList()));
-        return committed
-                .onErrorResume(error -> {
-                    isLost = true;
-                    return Wakeups.Changes.apply(wakeups.timersUndone(), client, key)
-                            .onErrorComplete()
-                            .then(Mono.error(error));
-                })
-                .then(Wakeups.Changes.apply(wakeups.deleted(), client, key));
+        Mono<Void> saved = committed.onErrorResume(error -> {
+            isLost = true;
+            return Wakeups.Changes.apply(wakeups.timersUndone(), client, key)
+                    .onErrorComplete()
+                    .then(Mono.error(error));
+        });
+        return wakeups.deleted().isEmpty() ? saved : saved.then(Wakeups.Changes.apply(wakeups.deleted(), client, key));
     }
 
     private Mono<Void> commit(Wakeups.Changes wakeups, List<StateChange> state) {
         RawActorClient client = environment.client();
-        return Wakeups.Changes.apply(wakeups.created(), client, key)
-                .then(state.isEmpty() ? Mono.empty() : client.changeState(key, state))
+        Mono<Void> written = state.isEmpty() ? Mono.empty() : client.changeState(key, state);
+        return (wakeups.created().isEmpty()
+                        ? written
+                        : Wakeups.Changes.apply(wakeups.created(), client, key).then(written))
                 .doOnSuccess(nothing -> memory.saved());
     }
 

@@ -9,7 +9,9 @@ import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.method.ApplicationThreads;
+import dev.inlay.spring.internal.VirtualThreads;
+import dev.inlay.time.internal.DetachedThreads;
+import dev.inlay.time.internal.ElasticScheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,6 +29,8 @@ import reactor.core.scheduler.Scheduler;
  */
 @InternalApi
 public final class ActorRegistration implements SmartInitializingSingleton, DisposableBean {
+
+    private static final String THREAD_NAME = "inlay-actor";
 
     private final List<ActorClass> types;
     private final InlayRuntime runtime;
@@ -62,7 +66,8 @@ public final class ActorRegistration implements SmartInitializingSingleton, Disp
         types.forEach(type -> type.dependencies().forEach(dependencies::resolve));
         ActorClassCheck check = new ActorClassCheck(beans, dependencies);
         types.forEach(type -> check.check(type.type()));
-        Scheduler created = ApplicationThreads.create("inlay-actor", environment);
+        Scheduler created = VirtualThreads.orPool(
+                THREAD_NAME, environment, size -> new ElasticScheduler(size, DetachedThreads.factory(THREAD_NAME)));
         threads = created;
         ActorBeans host = new ActorBeans(
                 types, runtime.client(RawActorClient.class), codec, dependencies, created, runtime::client);

@@ -1,10 +1,9 @@
 package dev.inlay.spring.method;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.internal.DetachedThreads;
-import org.springframework.boot.system.JavaVersion;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
@@ -12,23 +11,16 @@ import reactor.core.scheduler.Schedulers;
 @InternalApi
 public final class ApplicationThreads {
 
-    /**
-     * Calls that wait for other calls keep their threads, so a small pool could be full of those that wait for one that has no
-     * thread.
-     */
-    private static final int MAX_THREADS = 1000;
-
     private static final int IDLE_THREAD_SECONDS = 60;
 
     private ApplicationThreads() {}
 
     /** Creates virtual threads if the application uses them, otherwise a pool. */
     public static Scheduler create(String name, Environment environment) {
-        boolean isVirtual = environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
-                && JavaVersion.getJavaVersion().isEqualOrNewerThan(JavaVersion.TWENTY_ONE);
-        return isVirtual
-                ? Schedulers.fromExecutor(new VirtualThreadTaskExecutor(name + "-"))
-                : Schedulers.newBoundedElastic(
-                        MAX_THREADS, Integer.MAX_VALUE, DetachedThreads.factory(name), IDLE_THREAD_SECONDS);
+        return VirtualThreads.orPool(
+                name,
+                environment,
+                size -> Schedulers.newBoundedElastic(
+                        size, Integer.MAX_VALUE, DetachedThreads.factory(name), IDLE_THREAD_SECONDS));
     }
 }

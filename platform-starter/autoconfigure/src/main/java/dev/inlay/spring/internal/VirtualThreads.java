@@ -1,0 +1,29 @@
+package dev.inlay.spring.internal;
+
+import java.util.function.IntFunction;
+import org.springframework.boot.system.JavaVersion;
+import org.springframework.core.env.Environment;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/** Chooses between virtual threads and a pool, for code of the application that may block. */
+public final class VirtualThreads {
+
+    /**
+     * Calls that wait for other calls keep their threads, so a small pool could be full of those that wait for one that has no
+     * thread.
+     */
+    private static final int MAX_POOL_SIZE = 1000;
+
+    private VirtualThreads() {}
+
+    /** @param pool gets its maximum size; only used if the application has no virtual threads */
+    public static Scheduler orPool(String name, Environment environment, IntFunction<Scheduler> pool) {
+        boolean isVirtual = environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+                && JavaVersion.getJavaVersion().isEqualOrNewerThan(JavaVersion.TWENTY_ONE);
+        return isVirtual
+                ? Schedulers.fromExecutor(new VirtualThreadTaskExecutor(name + "-"))
+                : pool.apply(MAX_POOL_SIZE);
+    }
+}

@@ -43,6 +43,17 @@ public final class FreePorts {
         throw new IllegalStateException("no port from " + FIRST + " to " + (FIRST + COUNT - 1) + " is free");
     }
 
+    /** A free port for a server that also listens at a fixed distance above it, as a node of Redis Cluster does. */
+    public static int findPair(int distance) {
+        for (int i = 0; i < COUNT; i++) {
+            int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
+            if (port + distance < FIRST + COUNT && isFree(port) && isFree(port + distance)) {
+                return port;
+            }
+        }
+        throw new IllegalStateException("no two ports at a distance of " + distance + " are free");
+    }
+
     /** Waits until nothing listens on a port, as after a server that was killed while it wrote to a slow disk. */
     public static void awaitFree(int port) {
         await("port " + port).atMost(LIMIT).until(() -> isFree(port));

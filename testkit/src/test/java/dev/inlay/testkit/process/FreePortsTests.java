@@ -16,4 +16,11 @@ class FreePortsTests {
         }
         assertThat(ports).doesNotHaveDuplicates().allMatch(port -> port >= 10_000 && port < 32_000);
     }
+
+    @Test
+    void theSecondPortOfAPairIsNoneForOutgoingConnections() {
+        for (int i = 0; i < 20; i++) {
+            assertThat(FreePorts.findPair(21_000)).isBetween(10_000, 10_999);
+        }
+    }
 }

@@ -46,7 +46,6 @@ import reactor.core.publisher.Mono;
 @SuppressWarnings("NullAway.Init")
 class StoredRedisSlotsTests {
 
-    private static final int MAX_PORT = 65_535;
 
     /** A node also listens this far above its port. */
     private static final int BUS_OFFSET = 10_000;
@@ -61,10 +60,7 @@ class StoredRedisSlotsTests {
     /** One node is enough: it refuses a script with keys of two slots, as each node does. */
     @BeforeAll
     static void startCluster(@TempDir Path folder) throws IOException {
-        int port = IntStream.generate(FreePorts::find)
-                .filter(free -> free + BUS_OFFSET <= MAX_PORT)
-                .findFirst()
-                .orElseThrow();
+        int port = FreePorts.findPair(BUS_OFFSET);
         node = EmbeddedRedis.start(
                 port,
                 "cluster-enabled yes",

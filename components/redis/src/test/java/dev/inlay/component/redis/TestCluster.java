@@ -35,10 +35,7 @@ record TestCluster(TestRedis left, TestRedis right) implements AutoCloseable {
     }
 
     private static TestRedis startNode(Path configuration) throws IOException {
-        int port = FreePorts.find();
-        while (port + BUS_OFFSET > 65_535) {
-            port = FreePorts.find();
-        }
+        int port = FreePorts.findPair(BUS_OFFSET);
         return TestRedis.startWithStores(port, "cluster-enabled yes", "cluster-config-file " + configuration);
     }
 

@@ -1,0 +1,555 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.error.InlayException;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Admission;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Obligation.Kind;
+import dev.inlay.workflow.internal.core.Obligations;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Rerun;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.Step;
+import dev.inlay.workflow.internal.core.WorkflowException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
+/**
+ * One activation of a workflow. Events go straight to its code, and one commit stores them with what the code has asked for. Only then are
+ * their senders acknowledged, and the obligations fulfilled, behind a {@link Guard}. Events go to the inbox if the code cannot run, or is
+ * slow.
+ *
+ * <p>With Dapr's reminders the order is daprd's, which can so take over at any point: inbox, code, obligations, commit.
+ *
+ * <p>After any failure of store or scheduler the activation ends, and the senders try again. Thread-safe: all work is done in tasks of one
+ * {@link Serial}, with one read or write at a time.
+ */
+final class WorkflowActor {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+
+    /** How long a sender waits for the workflow's code. Below the drain timeout of actors. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** How far the clock of the scheduler may be ahead. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    /** What all activations share. */
+    record Parts(
+            Step.Rules rules,
+            boolean writesDaprReminders,
+            Worker worker,
+            Effects effects,
+            Reminders reminders,
+            StatusWatchers watchers,
+            TimeSource time) {}
+
+    private final Parts parts;
+    private final TimeSource time;
+    private final InstanceStore store;
+    private final Guard guard;
+    private final ActivityReports reports;
+    private final Debts debts;
+    private final Serial serial = new Serial(this::fail);
+    private final Mailbox mailbox = new Mailbox();
+    private Instance instance;
+    private Admission admission;
+    private @Nullable RunningStep running;
+    private @Nullable Disposable patience;
+    private @Nullable Throwable ending;
+    private boolean isLoaded;
+    private boolean isBusy;
+    private boolean isImpatient;
+
+    /** The code is stalled or has no worker. It is tried again when the guard fires, or a worker connects. */
+    private boolean isPaused;
+
+    private boolean isStartDue;
+
+    /** Whether this activation has taken on what the end of the workflow owes. */
+    private boolean knowsEnd;
+
+    private volatile @Nullable WorkflowMetadata status;
+
+    WorkflowActor(ActorKey key, RuntimeActors actors, Parts parts) {
+        this.parts = parts;
+        this.time = parts.time();
+        this.store = new InstanceStore(key, actors, parts.writesDaprReminders());
+        this.guard = new Guard(key.id(), store.state().activationId(), parts.reminders(), time);
+        this.reports = new ActivityReports(time);
+        this.debts = new Debts(
+                parts.effects(), reports, this::debtEnded, arrival -> receive(new Letter.Event(arrival)), time);
+        this.instance = new Instance(key.id());
+        this.admission = newAdmission();
+    }
+
+    /** Completes when the letter has had its effect on the store, or needs none. */
+    Mono<Void> receive(Letter.Content content) {
+        return Mono.create(sender -> execute(() -> mailbox.add(content, sender)));
+    }
+
+    ActivityReports reports() {
+        return reports;
+    }
+
+    /** As of the last commit; null if it is not known, or if the workflow does not exist. */
+    @Nullable WorkflowMetadata status() {
+        return status;
+    }
+
+    void workerConnected() {
+        execute(() -> isPaused = false);
+    }
+
+    /** What is owed stays with the guard. */
+    void deactivate() {
+        execute(() -> end(Refusal.RETRY.exception()));
+    }
+
+    private void execute(Runnable task) {
+        serial.execute(() -> {
+            task.run();
+            advance();
+        });
+    }
+
+    private void debtEnded(Runnable task) {
+        execute(() -> {
+            task.run();
+            if (instance.hasEnded()) {
+                mailbox.rereadHeld();
+            }
+        });
+    }
+
+    private void advance() {
+        if (ending != null) {
+            mailbox.refuseAll(ending);
+        } else if (!isBusy && !isLoaded && !mailbox.isEmpty()) {
+            whileBusy(store.load(), true, loaded -> {
+                instance = Objects.requireNonNull(loaded);
+                isLoaded = true;
+                changed();
+            });
+        } else if (!isBusy && isLoaded) {
+            for (Letter letter = mailbox.next(); letter != null; letter = isBusy ? null : mailbox.next()) {
+                read(letter);
+            }
+            if (!isBusy) {
+                proceed();
+            }
+        }
+    }
+
+    private void proceed() {
+        if (isImpatient) {
+            mailbox.refuseHeld();
+            if (running != null && delaysTermination(running)) {
+                running.cancel();
+                running = null;
+            }
+        }
+        if (running == null) {
+            beginStep();
+        }
+        RunningStep step = running;
+        // A stall leaves its events in the inbox, so they must be there.
+        if (step != null && step.isReady() && !(step.step().isStalled() && mailbox.hasAccepted())) {
+            commit(step);
+        } else if (mailbox.hasAccepted()
+                && (step == null || step.isReady() || isImpatient || parts.writesDaprReminders())) {
+            List<HistoryEvent> events = mailbox.acceptedEvents();
+            write(Commit.store(instance, events), events.size(), timerToStart(events, instance.generation()), () -> {});
+        } else if (mailbox.needsVerification()) {
+            whileBusy(store.checkCurrent(), true, nothing -> {});
+        } else {
+            rest();
+        }
+    }
+
+    private boolean delaysTermination(@Nullable RunningStep step) {
+        return step != null && !step.terminates() && !step.isReady() && Step.terminates(pending());
+    }
+
+    private boolean hasWaiting() {
+        return mailbox.hasWaiting() || delaysTermination(running);
+    }
+
+    private void read(Letter letter) {
+        try {
+            if (letter.content() instanceof Letter.Event event) {
+                admit(letter, event.arrival());
+            } else if (letter.content() instanceof Letter.Wake wake) {
+                wake(letter, wake.reminder());
+            } else if (letter.content() instanceof Letter.Purge purge) {
+                purge(letter, purge);
+            } else if (letter.content() instanceof Letter.Fork fork) {
+                fork(letter, fork.state());
+            } else if (letter.content() instanceof Letter.Inquiry inquiry) {
+                mailbox.answer(letter, instance.hasResultOf(inquiry.task()) ? null : Refusal.NOT_COMPLETED.exception());
+            }
+        } catch (WorkflowException refusal) {
+            mailbox.answer(letter, refusal);
+        }
+    }
+
+    private void admit(Letter letter, Arrival arrival) {
+        switch (admission.judge(arrival)) {
+            case ACCEPT -> {
+                mailbox.accept(letter);
+                if (arrival.event().hasTimerFired() && letter.sender() != null) {
+                    fireOtherTimers();
+                }
+            }
+            case DROP -> mailbox.answer(letter, null);
+            case HOLD -> mailbox.hold(letter);
+            case RESTART -> {
+                if (running == null && isSettled()) {
+                    List<HistoryEvent> start = List.of(arrival.event());
+                    mailbox.accept(letter);
+                    knowsEnd = false;
+                    isStartDue = false;
+                    write(
+                            Commit.restart(instance, arrival.event()),
+                            1,
+                            timerToStart(start, instance.generation() + 1),
+                            () -> {});
+                } else {
+                    mailbox.hold(letter);
+                }
+            }
+        }
+    }
+
+    /** Reminders of an actor come one after the other, so timers that are due together would each have a step. */
+    private void fireOtherTimers() {
+        Instant now = time.now();
+        instance.history()
+                .openTasks()
+                .filter(task -> task.hasTimerCreated()
+                        && !Events.instant(task.getTimerCreated().getFireAt()).isAfter(now))
+                .sorted(Comparator.comparing(
+                        timer -> Events.instant(timer.getTimerCreated().getFireAt())))
+                .map(timer -> new Arrival(Events.fired(timer, now), instance.generation(), ""))
+                .filter(arrival -> admission.judge(arrival) == Admission.Verdict.ACCEPT)
+                .forEach(mailbox::acceptOwn);
+    }
+
+    private void wake(Letter letter, String reminder) {
+        isPaused = false;
+        guard.fired(reminder);
+        Instant start = instance.scheduledStart(instance.inbox());
+        isStartDue |= reminder.startsWith(Reminders.START)
+                && start != null
+                && start.isBefore(time.now().plus(CLOCK_SKEW));
+        boolean isOwn = guard.isOwn(reminder);
+        // daprd has fulfilled its obligations before its commit.
+        List<Obligation> inherited = !isOwn && Guard.isGuard(reminder) ? needed(Obligations.all(instance)) : List.of();
+        boolean isOwing = isOwing() || inherited.stream().anyMatch(Obligation::needsGuard);
+        Mono<Void> guarded = isOwing ? guard.ensure() : Mono.empty();
+        whileBusy(
+                letter,
+                isOwn ? guarded : guarded.then(store.checkFence()),
+                !isOwn,
+                () -> inherited.forEach(each -> debts.add(each, true)));
+    }
+
+    /** Whether the parent and the children of a workflow that has ended know that. Otherwise it tells them. */
+    private boolean isSettled() {
+        Predicate<Obligation> isMessage =
+                each -> each.kind() == Kind.TELL_PARENT || each.kind() == Kind.TERMINATE_CHILD;
+        if (!knowsEnd) {
+            // The guard of the activation that has committed the end covers these.
+            knowsEnd = true;
+            Obligations.all(instance).stream().filter(isMessage).forEach(each -> debts.add(each, true));
+        }
+        return !debts.has(isMessage);
+    }
+
+    private void purge(Letter letter, Letter.Purge purge) {
+        Run run = instance.run();
+        if (run == null) {
+            throw Refusal.NOT_FOUND.exception();
+        } else if (!instance.hasEnded() && !purge.force()) {
+            throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
+        } else if (instance.hasEnded() && !purge.isWithParent() && !isSettled() && !(purge.force() && isImpatient)) {
+            mailbox.hold(letter);
+            return;
+        }
+        debts.withdrawAll();
+        // A reminder that is left fires without an effect.
+        Mono<Void> cleanUp = parts.reminders()
+                .deleteAll(run, instance.history().openTasks().toList(), !purge.isByRetention())
+                .onErrorComplete();
+        whileBusy(letter, store.purge(instance).then(cleanUp), true, () -> {
+            guard.release();
+            end(Refusal.RETRY.exception());
+        });
+    }
+
+    private void fork(Letter letter, BackendWorkflowState fork) {
+        if (instance.exists()) {
+            throw Refusal.EXISTS.exception("workflow '" + instance.id() + "' has already been created: it ", null);
+        } else if (mailbox.hasAccepted()) {
+            mailbox.hold(letter);
+            return;
+        }
+        Commit commit = Rerun.commit(fork, time.now());
+        List<Obligation> owed = Obligations.of(instance, Rerun.run(instance.id(), commit), commit);
+        whileBusy(letter, guard.ensure().then(store.write(instance, commit)), true, () -> committed(commit, 0, owed));
+    }
+
+    private List<HistoryEvent> pending() {
+        return parts.writesDaprReminders() || !mailbox.hasAccepted()
+                ? instance.inbox()
+                : Stream.concat(instance.inbox().stream(), mailbox.acceptedEvents().stream())
+                        .toList();
+    }
+
+    private boolean isDue(List<HistoryEvent> pending) {
+        Instant start = instance.scheduledStart(pending);
+        return start == null || isStartDue || !start.isAfter(time.now()) || Step.terminates(pending);
+    }
+
+    private List<Obligation> timerToStart(List<HistoryEvent> events, long generation) {
+        return Obligations.toStart(instance, events, generation).stream()
+                .filter(timer -> Events.instant(timer.run().start().getScheduledStartTimestamp())
+                        .isAfter(time.now()))
+                .toList();
+    }
+
+    private void beginStep() {
+        List<HistoryEvent> pending = pending();
+        boolean terminates = Step.terminates(pending);
+        if (pending.isEmpty() || !isDue(pending) || (isPaused && !terminates)) {
+            return;
+        }
+        running = new RunningStep(new Step(instance, pending, parts.rules(), time.now()), terminates, this::execute);
+        running.start(
+                parts.worker(),
+                time,
+                step -> parts.writesDaprReminders() ? debts.fulfilAhead(obligations(step, true)) : Mono.just(List.of()),
+                error -> {
+                    LOG.debug("The workflow '{}' waits for a worker: {}", instance.id(), ErrorMessages.of(error));
+                    running = null;
+                    isPaused = true;
+                });
+    }
+
+    /** @param areAhead whether those are wanted that precede the commit, or the others */
+    private List<Obligation> obligations(Step step, boolean areAhead) {
+        Run run = step.run();
+        return run == null
+                ? List.of()
+                : needed(Obligations.of(instance, run, step.commit())).stream()
+                        .filter(each -> areAhead
+                                == (parts.writesDaprReminders()
+                                        && each.needsGuard()
+                                        && each.kind() != Kind.SCHEDULE_PURGE))
+                        .toList();
+    }
+
+    private List<Obligation> needed(List<Obligation> obligations) {
+        return obligations.stream().filter(parts.effects()::isNeeded).toList();
+    }
+
+    private void commit(RunningStep ready) {
+        Step step = ready.step();
+        Commit commit = ready.commit();
+        running = null;
+        isPaused = step.isStalled();
+        if (step.isStalled() && commit.appended().isEmpty()) {
+            proceed();
+            return;
+        }
+        write(commit, Math.max(0, step.taken() - instance.inbox().size()), obligations(step, false), () -> {
+            ExecutionStalledEvent stall = instance.history().stall();
+            if (stall != null && step.isStalled()) {
+                LOG.warn("The workflow '{}' is stalled: {}", instance.id(), stall.getDescription());
+            }
+        });
+    }
+
+    /** @param letters how many of the accepted events the commit has */
+    private void write(Commit commit, int letters, List<Obligation> owed, Runnable then) {
+        boolean needsGuard = !commit.inbox().isEmpty() || owed.stream().anyMatch(Obligation::needsGuard);
+        Mono<Void> guarded = needsGuard ? guard.ensure() : Mono.empty();
+        whileBusy(guarded.then(store.write(instance, commit)), true, nothing -> {
+            committed(commit, letters, owed);
+            then.run();
+        });
+    }
+
+    private void committed(Commit commit, int letters, List<Obligation> owed) {
+        Run before = instance.run();
+        List<Obligation> deletions = new ArrayList<>();
+        boolean isNewRun = commit.generation() != instance.generation();
+        if (before != null
+                && isNewRun
+                && !instance.hasEnded()
+                && parts.reminders().areTimersDistinct()) {
+            instance.history()
+                    .openTasks()
+                    .filter(HistoryEvent::hasTimerCreated)
+                    .forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, before, timer)));
+        }
+        List<HistoryEvent> obsolete = instance.apply(commit);
+        Run run = instance.run();
+        if (run != null) {
+            obsolete.forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, run, timer)));
+            Stream.concat(commit.appended().stream(), commit.inbox().stream())
+                    .map(Events::resolvedTask)
+                    .filter(Objects::nonNull)
+                    .forEach(task -> debts.withdraw(run, task));
+        }
+        if (isNewRun || instance.hasEnded()) {
+            debts.withdrawTasks();
+        }
+        knowsEnd = instance.hasEnded() && !commit.appended().isEmpty();
+        if (running == null) {
+            setPatient();
+        }
+        changed();
+        owed.forEach(each -> debts.add(each, false));
+        deletions.forEach(each -> debts.add(each, false));
+        mailbox.committed(letters);
+    }
+
+    private void changed() {
+        admission = newAdmission();
+        store.state().holds(instance.bytes());
+        if (instance.exists()) {
+            WorkflowMetadata current = instance.metadata();
+            status = current;
+            parts.watchers().publish(current);
+        }
+    }
+
+    private Admission newAdmission() {
+        return new Admission(instance, parts.rules().maxBytes());
+    }
+
+    private boolean isOwing() {
+        return debts.has(Obligation::needsGuard) || (!instance.inbox().isEmpty() && isDue(instance.inbox()));
+    }
+
+    /** Nothing can be done until a letter, the worker or an obligation is back. */
+    private void rest() {
+        if (!hasWaiting()) {
+            cancelPatience();
+            isImpatient &= running != null;
+        } else if (patience == null) {
+            patience = time.detachedScheduler()
+                    .schedule(() -> execute(this::losePatience), PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        if (running != null || isOwing()) {
+            return;
+        }
+        // The result of a task that runs elsewhere will soon need the guard again, so it is left to expire.
+        if (guard.exists()
+                && (instance.hasEnded() || instance.history().openTasks().allMatch(HistoryEvent::hasTimerCreated))) {
+            guard.release();
+        }
+        if ((instance.hasEnded() || !instance.exists()) && debts.isEmpty() && mailbox.isEmpty()) {
+            store.state().end();
+        }
+    }
+
+    private void losePatience() {
+        patience = null;
+        isImpatient = hasWaiting();
+        mailbox.rereadHeld();
+    }
+
+    private void setPatient() {
+        cancelPatience();
+        isImpatient = false;
+    }
+
+    private void cancelPatience() {
+        if (patience != null) {
+            patience.dispose();
+            patience = null;
+        }
+    }
+
+    /** Acknowledges the letter after the work. */
+    private void whileBusy(Letter letter, Mono<Void> work, boolean verifies, Runnable then) {
+        whileBusy(work.doOnError(error -> letter.refuse(forSenders(error))), verifies, nothing -> {
+            then.run();
+            letter.acknowledge();
+        });
+    }
+
+    /** @param verifies whether the work shows that this activation has the current state */
+    private <T> void whileBusy(Mono<T> work, boolean verifies, Consumer<@Nullable T> then) {
+        isBusy = true;
+        long mark = mailbox.mark();
+        work.singleOptional()
+                .subscribe(
+                        result -> execute(() -> {
+                            isBusy = false;
+                            if (verifies) {
+                                mailbox.verified(mark);
+                            }
+                            if (ending == null) {
+                                then.accept(result.orElse(null));
+                            }
+                        }),
+                        error -> serial.execute(() -> fail(error)));
+    }
+
+    private void fail(Throwable error) {
+        if (error instanceof InlayException || error instanceof JobSchedulerException) {
+            LOG.debug("The workflow '{}' is deactivated: {}", instance.id(), ErrorMessages.of(error));
+        } else {
+            LOG.warn("The workflow '{}' is deactivated: {}", instance.id(), ErrorMessages.of(error));
+        }
+        end(forSenders(error));
+    }
+
+    private static Throwable forSenders(Throwable error) {
+        return error instanceof WorkflowException
+                ? error
+                : Refusal.RETRY.exception(ErrorMessages.of(error) + ": ", error);
+    }
+
+    private void end(Throwable reason) {
+        if (ending == null) {
+            ending = reason;
+            status = null;
+            cancelPatience();
+            if (running != null) {
+                running.cancel();
+            }
+            debts.withdrawAll();
+            store.state().end();
+        }
+        mailbox.refuseAll(reason);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorHost;
+import dev.inlay.actor.ActorRegistry;
+import dev.inlay.actor.ActorType;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.block.BlockContext;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Step;
+import java.time.Duration;
+import java.util.List;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+
+/** Connects the parts of workflows. This instance hosts their actors while it has a worker. Thread-safe. */
+public final class WorkflowEngine {
+
+    /** Longer than the delay of a guard, so a workflow stays active while it owes something. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ActorRegistry registry;
+    private final ActorTypes types;
+    private final WorkerStreams workers;
+    private final LocalActivities activities;
+    private final WorkflowHost workflows;
+    private final ActivityHost activityHost;
+    private final RetentionHost retention;
+    private final Workflows client;
+    private final Disposable.Swap registration = Disposables.swap();
+    private boolean isRegistered;
+
+    WorkflowEngine(BlockContext context, WorkflowSettings settings, RuntimeActors actors, ActorRegistry registry) {
+        TimeSource time = context.time();
+        this.registry = registry;
+        this.types = new ActorTypes(context.app());
+        this.workers = new WorkerStreams(this::workersChanged);
+        Messenger messenger = new Messenger(actors, types, context.maxBodySize(), time);
+        Worker worker = new LimitedWorker(workers, settings, time);
+        Reminders reminders = new Reminders(context.scheduler(), types, settings.writesDaprReminders(), time);
+        StatusWatchers watchers = new StatusWatchers();
+        this.activities = new LocalActivities(worker, messenger, LimitedWorker.activitySlots(settings), time);
+        Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, time);
+        this.workflows = new WorkflowHost(
+                actors,
+                new WorkflowActor.Parts(
+                        new Step.Rules(context.app().appId(), context.maxBodySize()),
+                        settings.writesDaprReminders(),
+                        worker,
+                        effects,
+                        reminders,
+                        watchers,
+                        time),
+                activities,
+                this::client);
+        this.activityHost = new ActivityHost(messenger, reminders, activities, time);
+        this.retention = new RetentionHost(messenger);
+        this.client = new Workflows(actors, types, messenger, workflows, watchers, time);
+    }
+
+    public Workflows client() {
+        return client;
+    }
+
+    public WorkerStreams workers() {
+        return workers;
+    }
+
+    private synchronized void workersChanged(int count) {
+        if (count > 0 && !isRegistered && !registration.isDisposed()) {
+            registration.update(Disposables.composite(
+                    register(types.workflows(""), workflows),
+                    register(types.activities(""), activityHost),
+                    register(types.retention(), retention)));
+        } else if (count == 0) {
+            registration.update(Disposables.disposed());
+        }
+        isRegistered = count > 0;
+        if (count > 0) {
+            workflows.workerConnected();
+        }
+    }
+
+    private Disposable register(String type, ActorHost host) {
+        return registry.register(List.of(new ActorType(type, IDLE_TIMEOUT, ActorType.DEFAULT_DRAIN_TIMEOUT, 0)), host);
+    }
+
+    /** Begins no more activities, and completes when the results of those that run are stored. */
+    Mono<Void> drain() {
+        return activities.drain();
+    }
+
+    void close() {
+        workers.close();
+        activities.close();
+        registration.dispose();
+    }
+}

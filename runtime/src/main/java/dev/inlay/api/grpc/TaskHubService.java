@@ -13,6 +13,8 @@ import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
 import dev.inlay.protocol.internal.workflow.GetInstanceHistoryResponse;
 import dev.inlay.protocol.internal.workflow.GetInstanceRequest;
 import dev.inlay.protocol.internal.workflow.GetInstanceResponse;
+import dev.inlay.protocol.internal.workflow.ListInstanceIDsRequest;
+import dev.inlay.protocol.internal.workflow.ListInstanceIDsResponse;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesRequest;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
@@ -92,6 +94,7 @@ final class TaskHubService {
         add(TaskHubSidecarServiceGrpc.getSuspendInstanceMethod(), this::suspend);
         add(TaskHubSidecarServiceGrpc.getResumeInstanceMethod(), this::resume);
         add(TaskHubSidecarServiceGrpc.getPurgeInstancesMethod(), this::purge);
+        add(TaskHubSidecarServiceGrpc.getListInstanceIDsMethod(), this::listIds);
         add(
                 TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(),
                 request -> workflows().rerun(request).map(id -> RerunWorkflowFromEventResponse.newBuilder()
@@ -219,6 +222,20 @@ final class TaskHubService {
                 .map(count -> PurgeInstancesResponse.newBuilder()
                         .setDeletedInstanceCount(count)
                         .build());
+    }
+
+    private Mono<ListInstanceIDsResponse> listIds(ListInstanceIDsRequest request) {
+        return block.engine()
+                .search()
+                .ids(request.getPageSize(), request.getContinuationToken())
+                .map(page -> {
+                    ListInstanceIDsResponse.Builder response =
+                            ListInstanceIDsResponse.newBuilder().addAllInstanceIds(page.items());
+                    if (page.nextToken() != null) {
+                        response.setContinuationToken(page.nextToken());
+                    }
+                    return response.build();
+                });
     }
 
     private static Mono<GetInstanceResponse> describe(GetInstanceRequest request, Mono<WorkflowMetadata> status) {

@@ -23,6 +23,7 @@ final class HttpBlocks {
                 new JobEndpoints(backend),
                 new FailedTriggerEndpoints(backend),
                 new WorkflowEndpoints(),
+                new WorkflowSearchEndpoints(backend),
                 new ConversationEndpoints());
     }
 }

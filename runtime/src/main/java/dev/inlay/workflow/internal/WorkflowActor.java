@@ -23,6 +23,8 @@ import dev.inlay.workflow.internal.core.Rerun;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.WorkflowException;
+import dev.inlay.workflow.internal.search.IndexDebt;
+import dev.inlay.workflow.internal.search.Indexer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,6 +69,7 @@ final class WorkflowActor {
             Effects effects,
             Reminders reminders,
             StatusWatchers watchers,
+            Indexer indexer,
             TimeSource time) {}
 
     private final Parts parts;
@@ -75,6 +78,7 @@ final class WorkflowActor {
     private final Guard guard;
     private final ActivityReports reports;
     private final Debts debts;
+    private final IndexDebt indexRow;
     private final Serial serial = new Serial(this::fail);
     private final Mailbox mailbox = new Mailbox();
     private Instance instance;
@@ -104,6 +108,7 @@ final class WorkflowActor {
         this.reports = new ActivityReports(time);
         this.debts = new Debts(
                 parts.effects(), reports, this::debtEnded, arrival -> receive(new Letter.Event(arrival)), time);
+        this.indexRow = new IndexDebt(key.id(), parts.indexer(), this::execute);
         this.instance = new Instance(key.id());
         this.admission = newAdmission();
     }
@@ -269,14 +274,17 @@ final class WorkflowActor {
                 && start.isBefore(time.now().plus(CLOCK_SKEW));
         boolean isOwn = guard.isOwn(reminder);
         // daprd has fulfilled its obligations before its commit.
-        List<Obligation> inherited = !isOwn && Guard.isGuard(reminder) ? needed(Obligations.all(instance)) : List.of();
-        boolean isOwing = isOwing() || inherited.stream().anyMatch(Obligation::needsGuard);
+        boolean inherits = !isOwn && Guard.isGuard(reminder);
+        List<Obligation> inherited = inherits ? needed(Obligations.all(instance)) : List.of();
+        boolean inheritsRow = inherits && indexRow.isIndexed();
+        boolean isOwing = isOwing() || inheritsRow || inherited.stream().anyMatch(Obligation::needsGuard);
         Mono<Void> guarded = isOwing ? guard.ensure() : Mono.empty();
-        whileBusy(
-                letter,
-                isOwn ? guarded : guarded.then(store.checkFence()),
-                !isOwn,
-                () -> inherited.forEach(each -> debts.add(each, true)));
+        whileBusy(letter, isOwn ? guarded : guarded.then(store.checkFence()), !isOwn, () -> {
+            inherited.forEach(each -> debts.add(each, true));
+            if (inheritsRow) {
+                indexRow.inherit();
+            }
+        });
     }
 
     /** Whether the parent and the children of a workflow that has ended know that. Otherwise it tells them. */
@@ -306,7 +314,8 @@ final class WorkflowActor {
         Mono<Void> cleanUp = parts.reminders()
                 .deleteAll(run, instance.history().openTasks().toList(), !purge.isByRetention())
                 .onErrorComplete();
-        whileBusy(letter, store.purge(instance).then(cleanUp), true, () -> {
+        Mono<Void> guarded = indexRow.isIndexed() ? guard.ensure() : Mono.empty();
+        whileBusy(letter, guarded.then(store.purge(instance)).then(cleanUp).then(indexRow.remove()), true, () -> {
             guard.release();
             end(Refusal.RETRY.exception());
         });
@@ -397,7 +406,9 @@ final class WorkflowActor {
 
     /** @param letters how many of the accepted events the commit has */
     private void write(Commit commit, int letters, List<Obligation> owed, Runnable then) {
-        boolean needsGuard = !commit.inbox().isEmpty() || owed.stream().anyMatch(Obligation::needsGuard);
+        boolean needsGuard = !commit.inbox().isEmpty()
+                || owed.stream().anyMatch(Obligation::needsGuard)
+                || indexRow.followsFrom(instance, commit);
         Mono<Void> guarded = needsGuard ? guard.ensure() : Mono.empty();
         whileBusy(guarded.then(store.write(instance, commit)), true, nothing -> {
             committed(commit, letters, owed);
@@ -418,7 +429,11 @@ final class WorkflowActor {
                     .filter(HistoryEvent::hasTimerCreated)
                     .forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, before, timer)));
         }
+        boolean changesRow = indexRow.followsFrom(instance, commit);
         List<HistoryEvent> obsolete = instance.apply(commit);
+        if (changesRow) {
+            indexRow.add(instance, before == null);
+        }
         Run run = instance.run();
         if (run != null) {
             obsolete.forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, run, timer)));
@@ -455,7 +470,9 @@ final class WorkflowActor {
     }
 
     private boolean isOwing() {
-        return debts.has(Obligation::needsGuard) || (!instance.inbox().isEmpty() && isDue(instance.inbox()));
+        return debts.has(Obligation::needsGuard)
+                || indexRow.isOpen()
+                || (!instance.inbox().isEmpty() && isDue(instance.inbox()));
     }
 
     /** Nothing can be done until a letter, the worker or an obligation is back. */
@@ -548,6 +565,7 @@ final class WorkflowActor {
                 running.cancel();
             }
             debts.withdrawAll();
+            indexRow.withdraw();
             store.state().end();
         }
         mailbox.refuseAll(reason);

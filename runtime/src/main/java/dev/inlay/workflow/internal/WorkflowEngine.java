@@ -5,8 +5,12 @@ import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.ActorType;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockContext;
+import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Step;
+import dev.inlay.workflow.internal.search.Indexer;
+import dev.inlay.workflow.internal.search.StoredWorkflows;
+import dev.inlay.workflow.internal.search.WorkflowSearch;
 import java.time.Duration;
 import java.util.List;
 import reactor.core.Disposable;
@@ -27,6 +31,7 @@ public final class WorkflowEngine {
     private final ActivityHost activityHost;
     private final RetentionHost retention;
     private final Workflows client;
+    private final WorkflowSearch search;
     private final Disposable.Swap registration = Disposables.swap();
     private boolean isRegistered;
 
@@ -41,6 +46,8 @@ public final class WorkflowEngine {
         StatusWatchers watchers = new StatusWatchers();
         this.activities = new LocalActivities(worker, messenger, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, time);
+        Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
+        this.search = new WorkflowSearch(indexer);
         this.workflows = new WorkflowHost(
                 actors,
                 new WorkflowActor.Parts(
@@ -50,12 +57,24 @@ public final class WorkflowEngine {
                         effects,
                         reminders,
                         watchers,
+                        indexer,
                         time),
                 activities,
                 this::client);
         this.activityHost = new ActivityHost(messenger, reminders, activities, time);
         this.retention = new RetentionHost(messenger);
         this.client = new Workflows(actors, types, messenger, workflows, watchers, time);
+    }
+
+    private static StoredWorkflows storedWorkflows(BlockContext context, ActorTypes types, RuntimeActors actors) {
+        return new StoredWorkflows(
+                new ActorStore(context.components(), context.actors().defaultStore()),
+                context.app().appId() + "||" + types.workflows("") + "||",
+                id -> InstanceStore.peek(types.workflow(id), actors));
+    }
+
+    public WorkflowSearch search() {
+        return search;
     }
 
     public Workflows client() {

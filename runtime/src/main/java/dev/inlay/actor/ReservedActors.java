@@ -1,5 +1,6 @@
 package dev.inlay.actor;
 
+import reactor.core.publisher.Flux;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.internal.FencedState;
 import dev.inlay.actor.internal.RuntimeActors;
@@ -35,6 +36,11 @@ record ReservedActors(
     @Override
     public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
         return router.call(actor, request.withHeaders(CallerHeaders.withCaller(request.headers(), self)));
+    }
+
+    @Override
+    public Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request) {
+        return router.streams().follow(actor, request.withHeaders(CallerHeaders.withCaller(request.headers(), self)));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.inlay.peer;
 
+import reactor.core.publisher.Flux;
+import dev.inlay.peer.internal.OutgoingActorStreams;
 import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.annotation.InternalApi;
@@ -17,9 +19,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import reactor.core.publisher.Mono;
 
-/** Calls actors in other instances by Dapr's {@code CallActor} and {@code CallActorReminder}. */
+/** Calls actors in other instances by Dapr's {@code CallActor}, {@code CallActorStream} and {@code CallActorReminder}. */
 @InternalApi
-public final class RemoteActors implements OutgoingActorCalls {
+public final class RemoteActors implements OutgoingActorCalls, OutgoingActorStreams {
 
     private final AppIdentity self;
     private final PeerTransport transport;
@@ -49,6 +51,23 @@ public final class RemoteActors implements OutgoingActorCalls {
                             .build(),
                     json);
         });
+    }
+
+    @Override
+    public Flux<InvokeResponse> stream(
+            PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+        return Flux.defer(() -> ReactiveCalls.stream(
+                        channel(address, appId),
+                        ServiceInvocationGrpc.getCallActorStreamMethod(),
+                        RequestEnvelope.withData(request, new byte[0]).toBuilder()
+                                .setActor(Actor.newBuilder().setActorType(type).setActorId(id))
+                                .build()))
+                .onBackpressureLatest()
+                .onErrorMap(StatusRuntimeException.class, error -> PeerException.of(Status.fromThrowable(error)))
+                .map(envelope -> ResponseEnvelope.read(
+                        envelope,
+                        MessageBody.of(envelope.getMessage().getData().getValue().toByteArray()),
+                        json));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.inlay.actor.internal;
 
+import reactor.core.publisher.Flux;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -16,6 +17,9 @@ public interface RuntimeActors {
 
     /** Calls a method of an actor, wherever it is. */
     Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request);
+
+    /** The responses to a call of {@link RuntimeHost#stream}, from each instance that has the actor in turn. Never ends, and never fails. */
+    Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request);
 
     /** Whether placement has the actor in this instance. */
     boolean isHere(ActorKey actor);

@@ -74,6 +74,9 @@ final class Effects {
         return limit.apply(Handoff.leaveThread(time.detachedScheduler()).then(Mono.defer(() -> call(obligation))))
                 .then(Mono.<HistoryEvent>empty())
                 .onErrorResume(
+                        error -> obligation.beginsTask() && WorkflowAccess.isDenial(error),
+                        denied -> Mono.just(Events.refused(event, WorkflowAccess.FAILURE, time.now())))
+                .onErrorResume(
                         error -> obligation.kind() == Obligation.Kind.START_CHILD && !Messenger.isTransient(error),
                         error -> Mono.just(Events.refused(
                                 event, Events.failure(Events.CHILD_NOT_STARTED, ErrorMessages.of(error)), time.now())));

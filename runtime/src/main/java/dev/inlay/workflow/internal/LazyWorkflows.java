@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.component.Resource;
 import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockClients;
@@ -11,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** The workflows of one runtime. Thread-safe. */
-public final class LazyWorkflows implements BlockInstance<WorkflowSettings> {
+public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifests> {
 
     private final BlockContext context;
     private WorkflowSettings settings;
+    private List<Resource> accessPolicies = List.of();
     private @Nullable BlockClients blocks;
     private volatile @Nullable WorkflowEngine engine;
 
@@ -41,6 +43,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowSettings> {
             RuntimeActors actors = clients.client(RuntimeActors.class);
             actors.checkAvailable();
             created = new WorkflowEngine(context, settings, actors, clients.client(ActorRegistry.class));
+            created.access().update(accessPolicies);
             engine = created;
         }
         return created;
@@ -60,6 +63,16 @@ public final class LazyWorkflows implements BlockInstance<WorkflowSettings> {
     @Override
     public synchronized void connect(BlockClients clients) {
         blocks = clients;
+    }
+
+    /** The other settings are those of the Configuration, whose change restarts the runtime. */
+    @Override
+    public synchronized void reload(WorkflowBlock.Manifests manifests) {
+        accessPolicies = manifests.accessPolicies();
+        WorkflowEngine created = engine;
+        if (created != null) {
+            created.access().update(accessPolicies);
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import reactor.core.publisher.Flux;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
@@ -29,10 +31,12 @@ final class Messenger {
 
     private final RuntimeActors actors;
     private final ActorTypes types;
+    private final Reminders reminders;
     private final int maxBodySize;
     private final TimeSource time;
 
-    Messenger(RuntimeActors actors, ActorTypes types, int maxBodySize, TimeSource time) {
+    Messenger(RuntimeActors actors, ActorTypes types, Reminders reminders, int maxBodySize, TimeSource time) {
+        this.reminders = reminders;
         this.actors = actors;
         this.types = types;
         this.maxBodySize = maxBodySize;
@@ -64,8 +68,13 @@ final class Messenger {
         if (!arrival.executionId().isEmpty()) {
             headers.set(Protocol.EXECUTION_ID, arrival.executionId());
         }
-        return call(appId, instanceId, Protocol.ADD_EVENT, headers.build(), arrival.event())
-                .then();
+        HistoryEvent event = arrival.event();
+        return call(appId, instanceId, Protocol.ADD_EVENT, headers.build(), event)
+                .then()
+                // daprd with an access policy takes the result of another application's activity only from a reminder.
+                .onErrorResume(
+                        error -> (event.hasTaskCompleted() || event.hasTaskFailed()) && WorkflowAccess.isDenial(error),
+                        denied -> reminders.createResult(new ActorKey(types.workflows(appId), instanceId), event));
     }
 
     /** For a workflow that may have been purged. */
@@ -75,6 +84,10 @@ final class Messenger {
 
     Mono<Void> purge(String instanceId, boolean force, boolean isByRetention) {
         return call("", instanceId, Protocol.PURGE, purgeHeaders(force, isByRetention), Empty.getDefaultInstance())
+                // daprd knows no force in this method, so the call has to wait for the termination.
+                .onErrorMap(
+                        error -> force && Refusal.of(error) == Refusal.NOT_COMPLETED,
+                        error -> Refusal.RETRY.exception("the workflow has not ended yet: ", error))
                 .then();
     }
 
@@ -121,8 +134,21 @@ final class Messenger {
     }
 
     private Mono<InvokeResponse> call(ActorKey actor, String method, MessageHeaders headers, Message body) {
-        return Mono.defer(() -> actors.invoke(
-                actor, new InvokeRequest("", "POST", method, "", headers, MessageBody.of(body.toByteArray()), method)));
+        return Mono.defer(() -> actors.invoke(actor, request(method, headers, body)))
+                .onErrorMap(PeerFailures::fromPeer);
+    }
+
+    private static InvokeRequest request(String method, MessageHeaders headers, Message body) {
+        return new InvokeRequest("", "POST", method, "", headers, MessageBody.of(body.toByteArray()), method);
+    }
+
+    /** The statuses that the host of a workflow reports, wherever it moves. Never ends. */
+    Flux<WorkflowMetadata> statuses(String instanceId) {
+        return Flux.defer(() -> actors.follow(
+                        types.workflow(instanceId),
+                        request(Protocol.WAIT_FOR_STATUS, PROTOBUF, Empty.getDefaultInstance())))
+                .concatMap(response -> response.body().toBytes(Integer.MAX_VALUE), 0)
+                .map(body -> Protocol.parse(WorkflowMetadata.parser(), body));
     }
 
     /** Repeats a call until it succeeds or is refused for good. Calls of workflows can be repeated without harm. */

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import java.util.Objects;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
@@ -21,6 +22,7 @@ final class Protocol {
     static final String PURGE_TREE = "RecursivePurgeWorkflowState";
     static final String FORK = "ForkWorkflowHistory";
     static final String RERUN = "RerunWorkflowInstance";
+    static final String WAIT_FOR_STATUS = "WaitForRuntimeStatus";
     static final String EXECUTE = "Execute";
     static final String CHECK_RESULT = "InlayCheckResult";
     static final String REPORT_ACTIVITIES = "InlayReportActivities";
@@ -40,8 +42,11 @@ final class Protocol {
     }
 
     static <M> M parse(Parser<M> parser, InvokeRequest request) {
-        byte[] body = request.body().bufferedBytes();
-        return parse(parser, body == null ? new byte[0] : body);
+        return parse(parser, body(request));
+    }
+
+    static byte[] body(InvokeRequest request) {
+        return Objects.requireNonNullElse(request.body().bufferedBytes(), new byte[0]);
     }
 
     /** @throws WorkflowException if the bytes are no such message */
@@ -59,6 +64,12 @@ final class Protocol {
 
     static Mono<InvokeResponse> acknowledge(Mono<Void> work) {
         return work.thenReturn(new InvokeResponse(200, MessageHeaders.empty(), MessageBody.empty()));
+    }
+
+    /** A response of a stream. daprd checks its type. */
+    static InvokeResponse typedResponse(Message message) {
+        JobData typed = data(message);
+        return new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(typed.value()).withType(typed.type()));
     }
 
     static JobData data(Message message) {

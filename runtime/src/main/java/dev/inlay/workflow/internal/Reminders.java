@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.message.RandomIds;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.protocol.internal.workflow.ActivityInvocation;
 import dev.inlay.protocol.internal.workflow.DurableTimer;
@@ -28,6 +29,7 @@ final class Reminders {
 
     static final String NEW_EVENT = "new-event";
     static final String TIMER = "timer-";
+    static final String RESULT = "activity-result";
 
     private static final String RUN_ACTIVITY = "run-activity";
     private static final String RETENTION = "retention";
@@ -141,6 +143,12 @@ final class Reminders {
                 .get(key(types.activity(run, task), RUN_ACTIVITY))
                 .filter(job -> isSame(taskOf(job.data().value()), task))
                 .hasElement();
+    }
+
+    /** Delivers the result of an activity to a workflow of any application. */
+    Mono<Void> createResult(ActorKey workflow, HistoryEvent result) {
+        return Mono.defer(() -> scheduler.schedule(
+                job(key(workflow, RESULT + "-" + RandomIds.uuid()), time.now(), Protocol.data(result)), true));
     }
 
     Mono<Void> schedulePurge(String instanceId, Instant due) {

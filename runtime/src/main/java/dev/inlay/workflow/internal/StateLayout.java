@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
@@ -169,19 +171,14 @@ final class StateLayout {
     static Instance decode(String id, BackendWorkflowStateMetadata metadata, Map<String, StoredValue> values) {
         StoredValue status = values.get(CUSTOM_STATUS);
         StoredValue recent = values.get(RECENT_EVENTS);
+        List<HistoryEvent> history = events(id, HISTORY, metadata.getHistoryLength(), values);
         return new Instance(
                 id,
                 new Commit(
                         metadata.getGeneration(),
-                        events(id, HISTORY, metadata.getHistoryLength(), values),
-                        events(id, INBOX, metadata.getInboxLength(), values),
-                        status == null || status.value().bytes().length == 0
-                                ? null
-                                : parse(
-                                        StringValue.parser(),
-                                        id,
-                                        CUSTOM_STATUS,
-                                        status.value().bytes()),
+                        history,
+                        withUnfinishedStep(history, events(id, INBOX, metadata.getInboxLength(), values)),
+                        status == null ? null : customStatus(id, status.value().bytes()),
                         recent == null
                                 ? null
                                 : parse(
@@ -189,6 +186,37 @@ final class StateLayout {
                                         id,
                                         RECENT_EVENTS,
                                         recent.value().bytes())));
+    }
+
+    /**
+     * daprd can store the first step of a generation without all of its tasks: if another application is not available, or after too many
+     * generations in a row. It leaves the old inbox then, whose first event the workflow would skip. In its place, an event without an
+     * effect makes the code run again and ask for the missing tasks.
+     */
+    private static List<HistoryEvent> withUnfinishedStep(List<HistoryEvent> history, List<HistoryEvent> inbox) {
+        if (inbox.isEmpty() || history.stream().noneMatch(HistoryEvent::hasExecutionStarted)) {
+            return inbox;
+        }
+        HistoryEvent first = inbox.get(0);
+        if (!first.hasExecutionStarted()
+                && (Events.resolvedTask(first) == null || history.stream().anyMatch(Events::isTask))) {
+            return inbox;
+        }
+        List<HistoryEvent> mended = new ArrayList<>(inbox);
+        mended.set(
+                0,
+                Events.at(Events.instant(history.get(history.size() - 1).getTimestamp()))
+                        .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
+                        .build());
+        return mended;
+    }
+
+    /** Early versions of Dapr wrote JSON. */
+    private static @Nullable StringValue customStatus(String id, byte[] bytes) {
+        if (bytes.length > 0 && bytes[0] == '"') {
+            return StringValue.of(Objects.requireNonNull(JsonCodec.standard().decode(bytes, String.class)));
+        }
+        return bytes.length == 0 ? null : parse(StringValue.parser(), id, CUSTOM_STATUS, bytes);
     }
 
     private static List<HistoryEvent> events(String id, String prefix, long count, Map<String, StoredValue> values) {

@@ -1,5 +1,8 @@
 package dev.inlay.workflow.internal;
 
+import reactor.core.publisher.Mono;
+import dev.inlay.workflow.internal.core.Refusal;
+import reactor.core.publisher.Sinks;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import reactor.core.publisher.FluxSink;
 final class StatusWatchers {
 
     private final Map<String, List<FluxSink<WorkflowMetadata>>> watchers = new ConcurrentHashMap<>();
+    private final Sinks.Empty<WorkflowMetadata> closed = Sinks.empty();
 
     /** A slow subscriber gets only the latest status. */
     Flux<WorkflowMetadata> watch(String instanceId) {
@@ -28,6 +32,15 @@ final class StatusWatchers {
                     }));
                 },
                 FluxSink.OverflowStrategy.LATEST);
+    }
+
+    /** Ends the streams of other instances, for which the internal port would wait when it stops. */
+    Mono<WorkflowMetadata> failureAtClose() {
+        return closed.asMono().then(Mono.error(Refusal.RETRY::exception));
+    }
+
+    void close() {
+        closed.tryEmitEmpty();
     }
 
     void publish(WorkflowMetadata status) {

@@ -32,6 +32,8 @@ public final class WorkflowEngine {
     private final RetentionHost retention;
     private final Workflows client;
     private final WorkflowSearch search;
+    private final WorkflowAccess access;
+    private final StatusWatchers watchers = new StatusWatchers();
     private final Disposable.Swap registration = Disposables.swap();
     private boolean isRegistered;
 
@@ -40,10 +42,10 @@ public final class WorkflowEngine {
         this.registry = registry;
         this.types = new ActorTypes(context.app());
         this.workers = new WorkerStreams(this::workersChanged);
-        Messenger messenger = new Messenger(actors, types, context.maxBodySize(), time);
         Worker worker = new LimitedWorker(workers, settings, time);
         Reminders reminders = new Reminders(context.scheduler(), types, settings.writesDaprReminders(), time);
-        StatusWatchers watchers = new StatusWatchers();
+        Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);
+        this.access = new WorkflowAccess(context.app(), actor -> InstanceStore.peek(actor, actors));
         this.activities = new LocalActivities(worker, messenger, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, time);
         Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
@@ -81,6 +83,10 @@ public final class WorkflowEngine {
         return client;
     }
 
+    WorkflowAccess access() {
+        return access;
+    }
+
     public WorkerStreams workers() {
         return workers;
     }
@@ -101,7 +107,7 @@ public final class WorkflowEngine {
     }
 
     private Disposable register(String type, ActorHost host) {
-        return registry.register(List.of(new ActorType(type, IDLE_TIMEOUT, ActorType.DEFAULT_DRAIN_TIMEOUT, 0)), host);
+        return registry.register(List.of(new ActorType(type, IDLE_TIMEOUT, ActorType.DEFAULT_DRAIN_TIMEOUT, 0)), new CheckedHost(host, access));
     }
 
     /** Begins no more activities, and completes when the results of those that run are stored. */
@@ -111,6 +117,7 @@ public final class WorkflowEngine {
 
     void close() {
         workers.close();
+        watchers.close();
         activities.close();
         registration.dispose();
     }

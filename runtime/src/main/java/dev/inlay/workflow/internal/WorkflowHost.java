@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import reactor.core.publisher.Flux;
 import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
@@ -30,7 +31,7 @@ import reactor.core.publisher.Mono;
 final class WorkflowHost implements ActorHost {
 
     /** By these reminders, daprd delivers the event in their data. */
-    private static final List<String> WITH_EVENT = List.of("activity-result", "cascade-terminate");
+    private static final List<String> WITH_EVENT = List.of(Reminders.RESULT, "cascade-terminate");
 
     private final RuntimeActors actors;
     private final WorkflowActor.Parts parts;
@@ -65,6 +66,15 @@ final class WorkflowHost implements ActorHost {
     @Nullable WorkflowMetadata status(String instanceId) {
         WorkflowActor actor = active.get(instanceId);
         return actor == null ? null : actor.status();
+    }
+
+    /** The current status if there is one, and each later one up to the end. Holds no activation. */
+    Flux<InvokeResponse> statuses(String instanceId) {
+        return client.get()
+                .localStatuses(instanceId)
+                .takeUntil(Workflows::hasEnded)
+                .onBackpressureLatest()
+                .map(Protocol::typedResponse);
     }
 
     void workerConnected() {

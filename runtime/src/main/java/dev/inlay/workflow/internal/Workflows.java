@@ -43,10 +43,12 @@ public final class Workflows {
 
     public static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-    /** A commit in this instance is seen at once, so this only notices that a workflow has moved. */
-    private static final Duration LOCAL_POLL = Duration.ofSeconds(2);
+    /** The host of a workflow reports each commit. A poll finds what it has missed, and works without a host. */
+    private static final Backoff POLL = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(16), 2);
 
-    private static final Backoff REMOTE_POLL = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1), 1.5);
+    /** Most waits for a workflow in this instance are over before it can move, and so need not watch placement. */
+    private static final Duration FOLLOW_DELAY = Duration.ofSeconds(1);
+
     private static final int MAX_CHILD_PURGES = 8;
 
     private final RuntimeActors actors;
@@ -240,14 +242,22 @@ public final class Workflows {
     }
 
     private Flux<WorkflowMetadata> statuses(String instanceId, Mono<WorkflowMetadata> poll) {
-        Flux<WorkflowMetadata> polled = poll.onErrorComplete(Messenger::isTransient)
+        Flux<WorkflowMetadata> followed = Flux.defer(() -> actors.isHere(types.workflow(instanceId))
+                ? messenger.statuses(instanceId).delaySubscription(FOLLOW_DELAY, time.scheduler())
+                : messenger.statuses(instanceId));
+        return Flux.merge(watchers.watch(instanceId), polled(poll), followed);
+    }
+
+    /** For a workflow in this instance. Fails when the engine closes. */
+    Flux<WorkflowMetadata> localStatuses(String instanceId) {
+        return Flux.merge(watchers.watch(instanceId), polled(status(instanceId)), watchers.failureAtClose());
+    }
+
+    private Flux<WorkflowMetadata> polled(Mono<WorkflowMetadata> poll) {
+        return poll.onErrorComplete(Messenger::isTransient)
                 .repeatWhen(polls -> polls.index()
-                        .concatMap(done -> Mono.delay(
-                                actors.isHere(types.workflow(instanceId))
-                                        ? LOCAL_POLL
-                                        : REMOTE_POLL.after((int) Math.min(done.getT1() + 1, 100)),
-                                time.scheduler())));
-        return Flux.merge(watchers.watch(instanceId), polled);
+                        .concatMap(done ->
+                                Mono.delay(POLL.after((int) Math.min(done.getT1() + 1, 100)), time.scheduler())));
     }
 
     private <T> Mono<T> patiently(Mono<T> call) {

@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.peer.internal.OutgoingActorStreams;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
@@ -88,7 +90,7 @@ final class Lab {
 
     private LabInstance newInstance(int number) {
         Faults network = new Faults(random, clock, () -> lossPercentage);
-        OutgoingActorCalls peers = new OutgoingActorCalls() {
+        class Peers implements OutgoingActorCalls, OutgoingActorStreams {
             @Override
             public Mono<InvokeResponse> invoke(
                     PeerAddress address, String appId, String type, String id, InvokeRequest request) {
@@ -105,8 +107,18 @@ final class Lab {
                                 .remind(reminder)),
                         Lab::lost);
             }
-        };
-        return new LabInstance(this, network, new LabPlacement(number, size, table), peers, settings);
+
+            @Override
+            public Flux<InvokeResponse> stream(
+                    PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+                LabInstance peer = instances.get(address.port());
+                return network.latency()
+                        .thenMany(peer.client(RuntimeActorCalls.class).stream(type, id, request))
+                        .delayUntil(response -> peer.network.latency())
+                        .takeUntilOther(reach(peer, same -> Mono.never()));
+            }
+        }
+        return new LabInstance(this, network, new LabPlacement(number, size, table), new Peers(), settings);
     }
 
     private static RuntimeException lost() {

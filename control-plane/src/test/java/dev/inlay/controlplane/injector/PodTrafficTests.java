@@ -98,6 +98,16 @@ class PodTrafficTests {
     }
 
     @Test
+    void theFlagForFastWorkflowsIsPassedOnlyOnRequest() {
+        assertThat(inject(PLAIN, Map.of()).toString()).doesNotContain("--workflows-dapr-reminders");
+        assertThat(inject(PLAIN, Map.of("inlay.dev/workflows-dapr-reminders", "false"))
+                        .getContainers()
+                        .get(1)
+                        .getArgs())
+                .contains("--workflows-dapr-reminders=false");
+    }
+
+    @Test
     void theAnnotationSetsTheDelayAndKeepsTheHooksOfThePod() {
         PodSpec pod = inject(OWN_HOOK, Map.of("inlay.dev/shutdown-delay-seconds", "30"));
 

@@ -78,7 +78,7 @@ final class TaskHubService {
     private void addClientMethods() {
         add(TaskHubSidecarServiceGrpc.getStartInstanceMethod(), request -> workflows()
                 .start(request)
-                .delayUntil(id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitStart(id))
+                .delayUntil(id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitOwnStart(id))
                 .map(id -> CreateInstanceResponse.newBuilder().setInstanceId(id).build()));
         add(
                 TaskHubSidecarServiceGrpc.getGetInstanceMethod(),
@@ -97,9 +97,12 @@ final class TaskHubService {
         add(TaskHubSidecarServiceGrpc.getListInstanceIDsMethod(), this::listIds);
         add(
                 TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(),
-                request -> workflows().rerun(request).map(id -> RerunWorkflowFromEventResponse.newBuilder()
-                        .setNewInstanceID(id)
-                        .build()));
+                request -> workflows()
+                        .rerun(request)
+                        .delayUntil(this::awaitOwnStart)
+                        .map(id -> RerunWorkflowFromEventResponse.newBuilder()
+                                .setNewInstanceID(id)
+                                .build()));
         add(TaskHubSidecarServiceGrpc.getGetInstanceHistoryMethod(), request -> workflows()
                 .history(request.getInstanceId())
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
@@ -155,10 +158,16 @@ final class TaskHubService {
     }
 
     private Mono<WorkflowMetadata> awaitStart(String instanceId) {
-        return workflows()
-                .await(
-                        instanceId,
-                        status -> status.getRuntimeStatus() != OrchestrationStatus.ORCHESTRATION_STATUS_PENDING);
+        return workflows().await(instanceId, TaskHubService::hasStarted);
+    }
+
+    /** For a workflow that the call has created. With a short retention it can be gone before a poll sees it. */
+    private Mono<Void> awaitOwnStart(String instanceId) {
+        return workflows().awaitUnlessPurged(instanceId, TaskHubService::hasStarted);
+    }
+
+    private static boolean hasStarted(WorkflowMetadata status) {
+        return status.getRuntimeStatus() != OrchestrationStatus.ORCHESTRATION_STATUS_PENDING;
     }
 
     private Mono<RaiseEventResponse> raise(RaiseEventRequest request) {

@@ -22,7 +22,7 @@ final class HttpBlocks {
                 new ActorEndpoints(backend),
                 new JobEndpoints(backend),
                 new FailedTriggerEndpoints(backend),
-                new WorkflowEndpoints(),
+                new WorkflowEndpoints(backend),
                 new WorkflowSearchEndpoints(backend),
                 new ConversationEndpoints());
     }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import reactor.core.publisher.Mono;
 
 /** Dapr's actor type for activities. Each has a reminder, which ends when the workflow has its result. Thread-safe. */
@@ -24,6 +25,16 @@ final class ActivityHost implements ActorHost {
     /** A reminder that fires so soon is not a retry. */
     private static final Duration FIRST_DELIVERY = Duration.ofMillis(500);
 
+    /**
+     * Half of the reminders that an instance runs at a time; timers and guards need the others. The reminder of a further activity fails
+     * while the activity goes on, and so looks at it again every second.
+     */
+    private static final int MAX_WAITING = 125;
+
+    /** Most activities are short, so such a reminder waits this long the first time. */
+    private static final Duration SHORT_WAIT = Duration.ofMillis(500);
+
+    private final AtomicInteger waiting = new AtomicInteger();
     private final Messenger messenger;
     private final Reminders reminders;
     private final LocalActivities activities;
@@ -77,10 +88,17 @@ final class ActivityHost implements ActorHost {
     }
 
     private Mono<Void> await(ActorKey actor, LocalActivities.Execution execution) {
-        executions.put(actor.id(), execution);
-        return execution
-                .ran()
-                .doOnError(error -> executions.remove(actor.id(), execution))
+        boolean isNew = executions.put(actor.id(), execution) == null;
+        Mono<Void> ran = execution.ran().doOnError(error -> executions.remove(actor.id(), execution));
+        return Mono.using(
+                        waiting::incrementAndGet,
+                        place -> place <= MAX_WAITING
+                                ? ran
+                                : ran.timeout(
+                                        isNew ? SHORT_WAIT : Duration.ofMillis(1),
+                                        Mono.error(Refusal.RETRY::exception),
+                                        time.scheduler()),
+                        place -> waiting.decrementAndGet())
                 .then(execution
                         .delivered()
                         .timeout(DELIVERY_TIMEOUT, Mono.error(Refusal.RETRY::exception), time.scheduler()));

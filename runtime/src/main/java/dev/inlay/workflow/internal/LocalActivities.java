@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.protocol.internal.workflow.ActivityReport;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.time.TimeSource;
@@ -23,8 +24,15 @@ final class LocalActivities {
     /** How often a workflow that has left this instance hears of its activities here. */
     static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
 
+    /** Deliveries that fail for a shorter time are usual while actors move. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** An activity has no time limit. But a result that gRPC has refused for its size looks the same as one that is yet to come. */
+    private static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
+
     private final Worker worker;
     private final Messenger messenger;
+    private final Hindrances hindrances;
     private final int slots;
     private final TimeSource time;
     private final Sinks.Empty<Void> drained = Sinks.empty();
@@ -50,9 +58,10 @@ final class LocalActivities {
         @Nullable Disposable reports;
     }
 
-    LocalActivities(Worker worker, Messenger messenger, int slots, TimeSource time) {
+    LocalActivities(Worker worker, Messenger messenger, Hindrances hindrances, int slots, TimeSource time) {
         this.worker = worker;
         this.messenger = messenger;
+        this.hindrances = hindrances;
         this.slots = slots;
         this.time = time;
     }
@@ -97,8 +106,9 @@ final class LocalActivities {
                     .put(key(activity), execution);
             count++;
         }
-        worker.run(activity)
+        Overdue.watch(worker.run(activity), OVERDUE_AFTER, time, () -> reportOverdue(activity))
                 .doOnSuccess(response -> ran.tryEmitEmpty())
+                .doOnError(HinderedException.class, error -> hindrances.report(activity.instanceId(), error))
                 .doOnError(ran::tryEmitError)
                 .flatMap(response -> deliver(activity, Events.result(activity.task(), response, time.now())))
                 .doOnTerminate(() -> remove(execution))
@@ -106,12 +116,32 @@ final class LocalActivities {
         return execution;
     }
 
+    private void reportOverdue(Activity activity) {
+        hindrances.report(
+                activity.instanceId(),
+                Hindrance.NO_REPLY,
+                "the activity '" + activity.task().getTaskScheduled().getName() + "' has not answered for over "
+                        + OVERDUE_AFTER.toMinutes() + " minutes (cure: none if it is that long; otherwise look in the"
+                        + " worker's log for a result above the max body size, and restart the worker)");
+    }
+
     private Mono<Void> deliver(Activity activity, HistoryEvent result) {
+        long start = time.nanoTime();
         return messenger
                 .deliverIfExists(
                         activity.appId(),
                         activity.instanceId(),
                         new Arrival(result, activity.generation(), activity.executionId()))
+                .doOnError(error -> {
+                    if (time.since(start).compareTo(PATIENCE) > 0) {
+                        hindrances.report(
+                                activity.instanceId(),
+                                Hindrance.DELIVERY,
+                                "the result of the activity '"
+                                        + activity.task().getTaskScheduled().getName() + "' does not reach it: "
+                                        + ErrorMessages.of(error));
+                    }
+                })
                 .retryWhen(messenger.untilAnswered(() -> !isClosed));
     }
 

@@ -29,6 +29,9 @@ final class Mailbox {
     /** Are answered when it is certain that no other activation has changed the workflow since they came. */
     private final List<Letter> unverified = new ArrayList<>();
 
+    /** Is being read, or worked on. */
+    private @Nullable Letter current;
+
     private long received;
     private long verified;
 
@@ -41,8 +44,15 @@ final class Mailbox {
         accepted.add(new Letter(0, new Letter.Event(arrival), null));
     }
 
+    /** The letter stays in the mailbox until {@link #done}, so that its sender has an answer whatever fails. */
     @Nullable Letter next() {
-        return unread.poll();
+        current = unread.poll();
+        return current;
+    }
+
+    /** The letter from {@link #next} has an answer, or a place among the others. */
+    void done() {
+        current = null;
     }
 
     void accept(Letter letter) {
@@ -126,6 +136,10 @@ final class Mailbox {
     }
 
     void refuseAll(Throwable reason) {
+        if (current != null) {
+            unread.addFirst(current);
+            current = null;
+        }
         for (Collection<Letter> letters : List.of(accepted, held, unverified, unread)) {
             letters.forEach(letter -> letter.refuse(reason));
             letters.clear();

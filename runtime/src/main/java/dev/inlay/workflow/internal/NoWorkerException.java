@@ -1,11 +1,11 @@
 package dev.inlay.workflow.internal;
 
 /** This instance has no worker that could run the code. */
-final class NoWorkerException extends RuntimeException {
+final class NoWorkerException extends HinderedException {
 
     private static final long serialVersionUID = 1;
 
     NoWorkerException() {
-        super("no workflow worker is connected to this instance", null, false, false);
+        super(Hindrance.NO_WORKER, "no workflow worker is connected to this instance (cure: start one)");
     }
 }

@@ -10,7 +10,9 @@ import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Episode;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,13 +20,16 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
@@ -41,8 +46,12 @@ public final class WorkerStreams implements Worker {
     /** Activities have the id of their task. */
     private static final int OF_WORKFLOW = -1;
 
+    /** How long a key waits for a second reply, which would otherwise be taken for that to the next step. */
+    private static final Duration ECHO_WAIT = Duration.ofSeconds(2);
+
     private final Serial serial = new Serial(error -> LOG.error("Failed to pass work to a workflow worker", error));
     private final IntConsumer onChange;
+    private final TimeSource time;
     private final String tokenPrefix = RandomIds.uuid().substring(0, 8) + "-";
     private final AtomicLong tokens = new AtomicLong();
     private volatile int count;
@@ -58,7 +67,14 @@ public final class WorkerStreams implements Worker {
     private final Map<Key, Item> sentByKey = new HashMap<>();
 
     private final Map<Key, List<Item>> behindKey = new HashMap<>();
-    private boolean areTokensReturned;
+    private final LostItems<Key> lost;
+
+    /** Keys whose item was answered, while another worker may still answer it, too. Each has the timer that ends the wait. */
+    private final Map<Key, Disposable> awaitingEcho = new HashMap<>();
+
+    /** Null until the first reply. */
+    private @Nullable Boolean areTokensReturned;
+
     private boolean isClosed;
 
     private record Key(String instanceId, int taskId) {}
@@ -66,13 +82,19 @@ public final class WorkerStreams implements Worker {
     private static final class Item {
 
         final Key key;
+        final String name;
         final WorkItem message;
         final MonoSink<Message> caller;
+
+        /** The workers that do not know its name. */
+        final List<FluxSink<WorkItem>> declined = new ArrayList<>(0);
+
         volatile boolean isCancelled;
 
         @Nullable FluxSink<WorkItem> stream;
 
-        Item(Key key, WorkItem message, MonoSink<Message> caller) {
+        Item(Key key, String name, WorkItem message, MonoSink<Message> caller) {
+            this.name = name;
             this.key = key;
             this.message = message;
             this.caller = caller;
@@ -80,7 +102,9 @@ public final class WorkerStreams implements Worker {
     }
 
     /** @param onChange gets the number of workers */
-    WorkerStreams(IntConsumer onChange) {
+    WorkerStreams(IntConsumer onChange, TimeSource time) {
+        this.time = time;
+        this.lost = new LostItems<>(time);
         this.onChange = onChange;
     }
 
@@ -112,11 +136,12 @@ public final class WorkerStreams implements Worker {
             return;
         }
         count = streams.size();
-        for (Item lost : sentByToken.values().stream()
+        for (Item unanswered : sentByToken.values().stream()
                 .filter(item -> item.stream == stream)
                 .toList()) {
-            queue.add(lost);
-            forget(lost);
+            lost.add(unanswered.key);
+            queue.add(unanswered);
+            forget(unanswered);
         }
         send();
         onChange.accept(count);
@@ -126,6 +151,7 @@ public final class WorkerStreams implements Worker {
     public Mono<WorkflowResponse> run(Episode episode) {
         return run(
                         new Key(episode.run().instanceId(), OF_WORKFLOW),
+                        episode.run().name(),
                         item -> item.setWorkflowRequest(WorkflowRequest.newBuilder()
                                 .setInstanceId(episode.run().instanceId())
                                 .setExecutionId(StringValue.of(episode.run().executionId()))
@@ -138,6 +164,7 @@ public final class WorkerStreams implements Worker {
     public Mono<ActivityResponse> run(Activity activity) {
         return run(
                         new Key(activity.instanceId(), activity.task().getEventId()),
+                        activity.task().getTaskScheduled().getName(),
                         item -> item.setActivityRequest(request(activity)))
                 .cast(ActivityResponse.class);
     }
@@ -158,13 +185,13 @@ public final class WorkerStreams implements Worker {
         return task.hasParentTraceContext() ? request.setParentTraceContext(task.getParentTraceContext()) : request;
     }
 
-    private Mono<Message> run(Key key, UnaryOperator<WorkItem.Builder> content) {
+    private Mono<Message> run(Key key, String name, UnaryOperator<WorkItem.Builder> content) {
         return Mono.create(caller -> {
             WorkItem.Builder message = WorkItem.newBuilder().setCompletionToken(tokenPrefix + tokens.incrementAndGet());
-            Item item = new Item(key, content.apply(message).build(), caller);
+            Item item = new Item(key, name, content.apply(message).build(), caller);
             caller.onCancel(() -> {
                 item.isCancelled = true;
-                serial.execute(() -> queue.remove(item));
+                serial.execute(() -> cancelled(item));
             });
             serial.execute(() -> {
                 queue.add(item);
@@ -173,13 +200,32 @@ public final class WorkerStreams implements Worker {
         });
     }
 
+    private void cancelled(Item item) {
+        queue.remove(item);
+        if (canTrustTokens() && sentByToken.containsKey(item.message.getCompletionToken())) {
+            forget(item);
+            send();
+        }
+    }
+
+    private boolean canTrustTokens() {
+        return Boolean.TRUE.equals(areTokensReturned);
+    }
+
     private void send() {
         while (!queue.isEmpty()) {
             Item item = queue.iterator().next();
             if (!item.isCancelled) {
-                if (streams.isEmpty()) {
+                if (lost.isQuarantined(item.key)) {
+                    item.caller.error(new HinderedException(
+                            Hindrance.WORKER_CRASHES,
+                            "workers have disconnected " + lost.count(item.key) + " times while they ran '" + item.name
+                                    + "', so it is retried with a back-off (cure: look for a crash in their log;"
+                                    + " terminate the workflow)"));
+                } else if (streams.isEmpty()) {
                     item.caller.error(new NoWorkerException());
-                } else if (!areTokensReturned && sentByKey.containsKey(item.key)) {
+                } else if (!canTrustTokens()
+                        && (sentByKey.containsKey(item.key) || awaitingEcho.containsKey(item.key))) {
                     behindKey
                             .computeIfAbsent(item.key, absent -> new ArrayList<>())
                             .add(item);
@@ -193,10 +239,13 @@ public final class WorkerStreams implements Worker {
 
     /** False if no stream can take an item. */
     private boolean sendToNext(Item item) {
+        if (item.declined.containsAll(streams)) {
+            item.declined.clear();
+        }
         for (int i = 0; i < streams.size(); i++) {
             FluxSink<WorkItem> stream = streams.remove();
             streams.add(stream);
-            if (stream.requestedFromDownstream() > 0) {
+            if (stream.requestedFromDownstream() > 0 && !item.declined.contains(stream)) {
                 item.stream = stream;
                 sentByToken.put(item.message.getCompletionToken(), item);
                 sentByKey.put(item.key, item);
@@ -221,19 +270,57 @@ public final class WorkerStreams implements Worker {
         serial.execute(() -> {
             Item item = token.isEmpty() ? sentByKey.get(key) : sentByToken.get(token);
             if (item == null || !item.key.equals(key)) {
+                lost.remove(key);
+                endEchoWait(key);
                 return;
             }
-            areTokensReturned = !token.isEmpty();
+            areTokensReturned = !token.isEmpty() && !Boolean.FALSE.equals(areTokensReturned);
+            // A worker whose stream has ended can still reply.
+            if (lost.remove(key) && token.isEmpty()) {
+                awaitEcho(key);
+            }
             forget(item);
+            boolean isPassedOn = UnknownNames.isIn(response, item.name) && passOn(item);
             send();
-            item.caller.success(response);
+            if (!isPassedOn) {
+                item.caller.success(response);
+            }
         });
+    }
+
+    /** False if no other worker is left to ask. */
+    private boolean passOn(Item item) {
+        item.declined.add(Objects.requireNonNull(item.stream));
+        return !item.declined.containsAll(streams) && queue.add(item);
+    }
+
+    private void awaitEcho(Key key) {
+        awaitingEcho.put(
+                key,
+                time.detachedScheduler()
+                        .schedule(
+                                () -> serial.execute(() -> endEchoWait(key)),
+                                ECHO_WAIT.toNanos(),
+                                TimeUnit.NANOSECONDS));
+    }
+
+    private void endEchoWait(Key key) {
+        Disposable timer = awaitingEcho.remove(key);
+        if (timer != null) {
+            timer.dispose();
+            release(key);
+            send();
+        }
     }
 
     private void forget(Item item) {
         sentByToken.remove(item.message.getCompletionToken());
         sentByKey.remove(item.key, item);
-        List<Item> waiting = behindKey.remove(item.key);
+        release(item.key);
+    }
+
+    private void release(Key key) {
+        List<Item> waiting = behindKey.remove(key);
         if (waiting != null) {
             queue.addAll(waiting);
         }

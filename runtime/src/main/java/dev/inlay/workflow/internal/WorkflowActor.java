@@ -3,12 +3,9 @@ package dev.inlay.workflow.internal;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.error.InlayException;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
-import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
-import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
@@ -16,7 +13,6 @@ import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Obligation;
-import dev.inlay.workflow.internal.core.Obligation.Kind;
 import dev.inlay.workflow.internal.core.Obligations;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
@@ -27,18 +23,11 @@ import dev.inlay.workflow.internal.search.IndexDebt;
 import dev.inlay.workflow.internal.search.Indexer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /**
@@ -53,11 +42,6 @@ import reactor.core.publisher.Mono;
  */
 final class WorkflowActor {
 
-    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
-
-    /** How long a sender waits for the workflow's code. Below the drain timeout of actors. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-
     /** How far the clock of the scheduler may be ahead. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
@@ -70,6 +54,8 @@ final class WorkflowActor {
             Reminders reminders,
             StatusWatchers watchers,
             Indexer indexer,
+            Hindrances hindrances,
+            WorkflowObserver observer,
             TimeSource time) {}
 
     private final Parts parts;
@@ -79,24 +65,21 @@ final class WorkflowActor {
     private final ActivityReports reports;
     private final Debts debts;
     private final IndexDebt indexRow;
+    private final Ledger ledger;
+    private final Patience patience;
     private final Serial serial = new Serial(this::fail);
     private final Mailbox mailbox = new Mailbox();
     private Instance instance;
     private Admission admission;
     private @Nullable RunningStep running;
-    private @Nullable Disposable patience;
     private @Nullable Throwable ending;
     private boolean isLoaded;
     private boolean isBusy;
-    private boolean isImpatient;
 
     /** The code is stalled or has no worker. It is tried again when the guard fires, or a worker connects. */
     private boolean isPaused;
 
     private boolean isStartDue;
-
-    /** Whether this activation has taken on what the end of the workflow owes. */
-    private boolean knowsEnd;
 
     private volatile @Nullable WorkflowMetadata status;
 
@@ -107,8 +90,15 @@ final class WorkflowActor {
         this.guard = new Guard(key.id(), store.state().activationId(), parts.reminders(), time);
         this.reports = new ActivityReports(time);
         this.debts = new Debts(
-                parts.effects(), reports, this::debtEnded, arrival -> receive(new Letter.Event(arrival)), time);
+                parts.effects(),
+                parts.hindrances(),
+                reports,
+                this::debtEnded,
+                arrival -> receive(new Letter.Event(arrival)),
+                time);
         this.indexRow = new IndexDebt(key.id(), parts.indexer(), this::execute);
+        this.ledger = new Ledger(parts, debts);
+        this.patience = new Patience(time, () -> execute(this::losePatience));
         this.instance = new Instance(key.id());
         this.admission = newAdmission();
     }
@@ -164,6 +154,9 @@ final class WorkflowActor {
         } else if (!isBusy && isLoaded) {
             for (Letter letter = mailbox.next(); letter != null; letter = isBusy ? null : mailbox.next()) {
                 read(letter);
+                if (!isBusy) {
+                    mailbox.done();
+                }
             }
             if (!isBusy) {
                 proceed();
@@ -172,7 +165,7 @@ final class WorkflowActor {
     }
 
     private void proceed() {
-        if (isImpatient) {
+        if (patience.isOver()) {
             mailbox.refuseHeld();
             if (running != null && delaysTermination(running)) {
                 running.cancel();
@@ -187,9 +180,9 @@ final class WorkflowActor {
         if (step != null && step.isReady() && !(step.step().isStalled() && mailbox.hasAccepted())) {
             commit(step);
         } else if (mailbox.hasAccepted()
-                && (step == null || step.isReady() || isImpatient || parts.writesDaprReminders())) {
+                && (step == null || step.isReady() || patience.isOver() || parts.writesDaprReminders())) {
             List<HistoryEvent> events = mailbox.acceptedEvents();
-            write(Commit.store(instance, events), events.size(), timerToStart(events, instance.generation()), () -> {});
+            write(Commit.store(instance, events), events.size(), ledger.ofInbox(instance, events, instance.generation()));
         } else if (mailbox.needsVerification()) {
             whileBusy(store.checkCurrent(), true, nothing -> {});
         } else {
@@ -227,23 +220,23 @@ final class WorkflowActor {
         switch (admission.judge(arrival)) {
             case ACCEPT -> {
                 mailbox.accept(letter);
+                // Reminders of an actor come one after the other, so timers that are due together would each have a step.
                 if (arrival.event().hasTimerFired() && letter.sender() != null) {
-                    fireOtherTimers();
+                    admission.acceptDueTimers(time.now()).forEach(mailbox::acceptOwn);
                 }
             }
             case DROP -> mailbox.answer(letter, null);
             case HOLD -> mailbox.hold(letter);
             case RESTART -> {
-                if (running == null && isSettled()) {
+                if (running == null && ledger.isSettled(instance)) {
                     List<HistoryEvent> start = List.of(arrival.event());
                     mailbox.accept(letter);
-                    knowsEnd = false;
+                    mailbox.done();
                     isStartDue = false;
                     write(
                             Commit.restart(instance, arrival.event()),
                             1,
-                            timerToStart(start, instance.generation() + 1),
-                            () -> {});
+                            ledger.ofInbox(instance, start, instance.generation() + 1));
                 } else {
                     mailbox.hold(letter);
                 }
@@ -251,23 +244,12 @@ final class WorkflowActor {
         }
     }
 
-    /** Reminders of an actor come one after the other, so timers that are due together would each have a step. */
-    private void fireOtherTimers() {
-        Instant now = time.now();
-        instance.history()
-                .openTasks()
-                .filter(task -> task.hasTimerCreated()
-                        && !Events.instant(task.getTimerCreated().getFireAt()).isAfter(now))
-                .sorted(Comparator.comparing(
-                        timer -> Events.instant(timer.getTimerCreated().getFireAt())))
-                .map(timer -> new Arrival(Events.fired(timer, now), instance.generation(), ""))
-                .filter(arrival -> admission.judge(arrival) == Admission.Verdict.ACCEPT)
-                .forEach(mailbox::acceptOwn);
-    }
-
     private void wake(Letter letter, String reminder) {
         isPaused = false;
         guard.fired(reminder);
+        if (running != null) {
+            running.reportIfSlow();
+        }
         Instant start = instance.scheduledStart(instance.inbox());
         isStartDue |= reminder.startsWith(Reminders.START)
                 && start != null
@@ -275,7 +257,7 @@ final class WorkflowActor {
         boolean isOwn = guard.isOwn(reminder);
         // daprd has fulfilled its obligations before its commit.
         boolean inherits = !isOwn && Guard.isGuard(reminder);
-        List<Obligation> inherited = inherits ? needed(Obligations.all(instance)) : List.of();
+        List<Obligation> inherited = inherits ? ledger.inherited(instance) : List.of();
         boolean inheritsRow = inherits && indexRow.isIndexed();
         boolean isOwing = isOwing() || inheritsRow || inherited.stream().anyMatch(Obligation::needsGuard);
         Mono<Void> guarded = isOwing ? guard.ensure() : Mono.empty();
@@ -287,25 +269,13 @@ final class WorkflowActor {
         });
     }
 
-    /** Whether the parent and the children of a workflow that has ended know that. Otherwise it tells them. */
-    private boolean isSettled() {
-        Predicate<Obligation> isMessage =
-                each -> each.kind() == Kind.TELL_PARENT || each.kind() == Kind.TERMINATE_CHILD;
-        if (!knowsEnd) {
-            // The guard of the activation that has committed the end covers these.
-            knowsEnd = true;
-            Obligations.all(instance).stream().filter(isMessage).forEach(each -> debts.add(each, true));
-        }
-        return !debts.has(isMessage);
-    }
-
     private void purge(Letter letter, Letter.Purge purge) {
         Run run = instance.run();
         if (run == null) {
             throw Refusal.NOT_FOUND.exception();
         } else if (!instance.hasEnded() && !purge.force()) {
             throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
-        } else if (instance.hasEnded() && !purge.isWithParent() && !isSettled() && !(purge.force() && isImpatient)) {
+        } else if (instance.hasEnded() && !purge.isWithParent() && !ledger.isSettled(instance) && !(purge.force() && patience.isOver())) {
             mailbox.hold(letter);
             return;
         }
@@ -317,6 +287,7 @@ final class WorkflowActor {
         Mono<Void> guarded = indexRow.isIndexed() ? guard.ensure() : Mono.empty();
         whileBusy(letter, guarded.then(store.purge(instance)).then(cleanUp).then(indexRow.remove()), true, () -> {
             guard.release();
+            parts.hindrances().clear(instance.id());
             end(Refusal.RETRY.exception());
         });
     }
@@ -345,46 +316,22 @@ final class WorkflowActor {
         return start == null || isStartDue || !start.isAfter(time.now()) || Step.terminates(pending);
     }
 
-    private List<Obligation> timerToStart(List<HistoryEvent> events, long generation) {
-        return Obligations.toStart(instance, events, generation).stream()
-                .filter(timer -> Events.instant(timer.run().start().getScheduledStartTimestamp())
-                        .isAfter(time.now()))
-                .toList();
-    }
-
     private void beginStep() {
         List<HistoryEvent> pending = pending();
         boolean terminates = Step.terminates(pending);
         if (pending.isEmpty() || !isDue(pending) || (isPaused && !terminates)) {
             return;
         }
-        running = new RunningStep(new Step(instance, pending, parts.rules(), time.now()), terminates, this::execute);
+        running = new RunningStep(
+                new Step(instance, pending, parts.rules(), time.now()), terminates, this::execute, parts);
         running.start(
-                parts.worker(),
-                time,
-                step -> parts.writesDaprReminders() ? debts.fulfilAhead(obligations(step, true)) : Mono.just(List.of()),
-                error -> {
-                    LOG.debug("The workflow '{}' waits for a worker: {}", instance.id(), ErrorMessages.of(error));
+                step -> parts.writesDaprReminders()
+                        ? debts.fulfilAhead(ledger.ofStep(instance, step, true))
+                        : Mono.just(List.of()),
+                () -> {
                     running = null;
                     isPaused = true;
                 });
-    }
-
-    /** @param areAhead whether those are wanted that precede the commit, or the others */
-    private List<Obligation> obligations(Step step, boolean areAhead) {
-        Run run = step.run();
-        return run == null
-                ? List.of()
-                : needed(Obligations.of(instance, run, step.commit())).stream()
-                        .filter(each -> areAhead
-                                == (parts.writesDaprReminders()
-                                        && each.needsGuard()
-                                        && each.kind() != Kind.SCHEDULE_PURGE))
-                        .toList();
-    }
-
-    private List<Obligation> needed(List<Obligation> obligations) {
-        return obligations.stream().filter(parts.effects()::isNeeded).toList();
     }
 
     private void commit(RunningStep ready) {
@@ -394,60 +341,34 @@ final class WorkflowActor {
         isPaused = step.isStalled();
         if (step.isStalled() && commit.appended().isEmpty()) {
             proceed();
-            return;
+        } else {
+            write(commit, Math.max(0, step.taken() - instance.inbox().size()), ledger.ofStep(instance, step, false));
         }
-        write(commit, Math.max(0, step.taken() - instance.inbox().size()), obligations(step, false), () -> {
-            ExecutionStalledEvent stall = instance.history().stall();
-            if (stall != null && step.isStalled()) {
-                LOG.warn("The workflow '{}' is stalled: {}", instance.id(), stall.getDescription());
-            }
-        });
     }
 
     /** @param letters how many of the accepted events the commit has */
-    private void write(Commit commit, int letters, List<Obligation> owed, Runnable then) {
+    private void write(Commit commit, int letters, List<Obligation> owed) {
         boolean needsGuard = !commit.inbox().isEmpty()
                 || owed.stream().anyMatch(Obligation::needsGuard)
                 || indexRow.followsFrom(instance, commit);
         Mono<Void> guarded = needsGuard ? guard.ensure() : Mono.empty();
         whileBusy(guarded.then(store.write(instance, commit)), true, nothing -> {
+            parts.observer().committed(instance, commit);
             committed(commit, letters, owed);
-            then.run();
         });
     }
 
     private void committed(Commit commit, int letters, List<Obligation> owed) {
-        Run before = instance.run();
-        List<Obligation> deletions = new ArrayList<>();
-        boolean isNewRun = commit.generation() != instance.generation();
-        if (before != null
-                && isNewRun
-                && !instance.hasEnded()
-                && parts.reminders().areTimersDistinct()) {
-            instance.history()
-                    .openTasks()
-                    .filter(HistoryEvent::hasTimerCreated)
-                    .forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, before, timer)));
-        }
+        boolean isNew = instance.run() == null;
         boolean changesRow = indexRow.followsFrom(instance, commit);
-        List<HistoryEvent> obsolete = instance.apply(commit);
+        List<Obligation> deletions = ledger.apply(instance, commit);
         if (changesRow) {
-            indexRow.add(instance, before == null);
+            indexRow.add(instance, isNew);
         }
-        Run run = instance.run();
-        if (run != null) {
-            obsolete.forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, run, timer)));
-            Stream.concat(commit.appended().stream(), commit.inbox().stream())
-                    .map(Events::resolvedTask)
-                    .filter(Objects::nonNull)
-                    .forEach(task -> debts.withdraw(run, task));
-        }
-        if (isNewRun || instance.hasEnded()) {
-            debts.withdrawTasks();
-        }
-        knowsEnd = instance.hasEnded() && !commit.appended().isEmpty();
+        boolean hasGoneOn = !commit.appended().isEmpty() && instance.history().stall() == null;
+        parts.hindrances().clear(instance.id(), hasGoneOn ? null : Hindrance.STORE);
         if (running == null) {
-            setPatient();
+            patience.reset(false);
         }
         changed();
         owed.forEach(each -> debts.add(each, false));
@@ -470,19 +391,15 @@ final class WorkflowActor {
     }
 
     private boolean isOwing() {
-        return debts.has(Obligation::needsGuard)
-                || indexRow.isOpen()
-                || (!instance.inbox().isEmpty() && isDue(instance.inbox()));
+        return debts.needGuard() || indexRow.isOpen() || (!instance.inbox().isEmpty() && isDue(instance.inbox()));
     }
 
     /** Nothing can be done until a letter, the worker or an obligation is back. */
     private void rest() {
-        if (!hasWaiting()) {
-            cancelPatience();
-            isImpatient &= running != null;
-        } else if (patience == null) {
-            patience = time.detachedScheduler()
-                    .schedule(() -> execute(this::losePatience), PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+        if (hasWaiting()) {
+            patience.start();
+        } else {
+            patience.reset(patience.isOver() && running != null);
         }
         if (running != null || isOwing()) {
             return;
@@ -498,28 +415,19 @@ final class WorkflowActor {
     }
 
     private void losePatience() {
-        patience = null;
-        isImpatient = hasWaiting();
+        patience.reset(hasWaiting());
         mailbox.rereadHeld();
-    }
-
-    private void setPatient() {
-        cancelPatience();
-        isImpatient = false;
-    }
-
-    private void cancelPatience() {
-        if (patience != null) {
-            patience.dispose();
-            patience = null;
-        }
     }
 
     /** Acknowledges the letter after the work. */
     private void whileBusy(Letter letter, Mono<Void> work, boolean verifies, Runnable then) {
-        whileBusy(work.doOnError(error -> letter.refuse(forSenders(error))), verifies, nothing -> {
-            then.run();
-            letter.acknowledge();
+        whileBusy(work, verifies, nothing -> {
+            mailbox.done();
+            try {
+                then.run();
+            } finally {
+                letter.acknowledge();
+            }
         });
     }
 
@@ -542,25 +450,15 @@ final class WorkflowActor {
     }
 
     private void fail(Throwable error) {
-        if (error instanceof InlayException || error instanceof JobSchedulerException) {
-            LOG.debug("The workflow '{}' is deactivated: {}", instance.id(), ErrorMessages.of(error));
-        } else {
-            LOG.warn("The workflow '{}' is deactivated: {}", instance.id(), ErrorMessages.of(error));
-        }
-        end(forSenders(error));
-    }
-
-    private static Throwable forSenders(Throwable error) {
-        return error instanceof WorkflowException
-                ? error
-                : Refusal.RETRY.exception(ErrorMessages.of(error) + ": ", error);
+        parts.hindrances().failed(instance.id(), error);
+        end(error instanceof WorkflowException ? error : Refusal.RETRY.exception(ErrorMessages.of(error) + ": ", error));
     }
 
     private void end(Throwable reason) {
         if (ending == null) {
             ending = reason;
             status = null;
-            cancelPatience();
+            patience.reset(false);
             if (running != null) {
                 running.cancel();
             }

@@ -25,6 +25,8 @@ public final class WorkflowEngine {
 
     private final ActorRegistry registry;
     private final ActorTypes types;
+    private final WorkflowObserver observer;
+    private final Diagnosis diagnosis;
     private final WorkerStreams workers;
     private final LocalActivities activities;
     private final WorkflowHost workflows;
@@ -41,12 +43,16 @@ public final class WorkflowEngine {
         TimeSource time = context.time();
         this.registry = registry;
         this.types = new ActorTypes(context.app());
-        this.workers = new WorkerStreams(this::workersChanged);
-        Worker worker = new LimitedWorker(workers, settings, time);
+        this.observer = new WorkflowObserver(context.telemetry(), context.maxBodySize(), time);
+        this.workers = new WorkerStreams(this::workersChanged, time);
+        this.diagnosis = new Diagnosis(actors, types, workers, time);
+        Hindrances hindrances = new Hindrances(observer.listener(), time);
+        Worker worker = new UnknownNames(
+                new LimitedWorker(observer.observe(workers), settings, context.maxBodySize(), time), time);
         Reminders reminders = new Reminders(context.scheduler(), types, settings.writesDaprReminders(), time);
         Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);
         this.access = new WorkflowAccess(context.app(), actor -> InstanceStore.peek(actor, actors));
-        this.activities = new LocalActivities(worker, messenger, LimitedWorker.activitySlots(settings), time);
+        this.activities = new LocalActivities(worker, messenger, hindrances, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, time);
         Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
         this.search = new WorkflowSearch(indexer);
@@ -60,12 +66,14 @@ public final class WorkflowEngine {
                         reminders,
                         watchers,
                         indexer,
+                        hindrances,
+                        observer,
                         time),
                 activities,
                 this::client);
         this.activityHost = new ActivityHost(messenger, reminders, activities, time);
         this.retention = new RetentionHost(messenger);
-        this.client = new Workflows(actors, types, messenger, workflows, watchers, time);
+        this.client = new Workflows(actors, types, messenger, workflows, watchers, observer, time);
     }
 
     private static StoredWorkflows storedWorkflows(BlockContext context, ActorTypes types, RuntimeActors actors) {
@@ -91,7 +99,16 @@ public final class WorkflowEngine {
         return workers;
     }
 
+    /**
+     * Why a workflow that has not ended cannot go on, as {@code no_reply: its code has not answered…}. Empty if nothing is known to hinder
+     * it. Takes at most a second, and never fails.
+     */
+    public Mono<String> hindranceOf(String instanceId) {
+        return diagnosis.of(instanceId);
+    }
+
     private synchronized void workersChanged(int count) {
+        observer.listener().workersChanged(count);
         if (count > 0 && !isRegistered && !registration.isDisposed()) {
             registration.update(Disposables.composite(
                     register(types.workflows(""), workflows),

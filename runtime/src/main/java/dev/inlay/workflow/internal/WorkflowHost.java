@@ -19,6 +19,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Refusal;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -111,6 +112,9 @@ final class WorkflowHost implements ActorHost {
                 case Protocol.REPORT_ACTIVITIES ->
                     Protocol.acknowledge(Mono.fromRunnable(
                             () -> actor.reports().add(Protocol.parse(ActivityReport.parser(), request))));
+                case Diagnosis.METHOD ->
+                    Mono.just(Protocol.response(
+                            parts.hindrances().explain(key.id()).getBytes(StandardCharsets.UTF_8)));
                 default -> Mono.error(new ActorMethodNotFoundException(key, request.method()));
             };
         });

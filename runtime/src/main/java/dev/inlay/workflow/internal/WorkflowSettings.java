@@ -17,9 +17,14 @@ import java.util.Map;
  * @param retention how long a workflow is kept after its end, by the field of {@code stateRetentionPolicy}
  */
 public record WorkflowSettings(
-        boolean writesDaprReminders, int maxWorkflows, int maxActivities, Map<String, Duration> retention) {
+        boolean writesDaprReminders, int maxWorkflows, int maxActivities, Map<String, Duration> retention, GlobalLimits globalLimits) {
 
     static final String ANY_END = "anyTerminal";
+
+    WorkflowSettings(
+            boolean writesDaprReminders, int maxWorkflows, int maxActivities, Map<String, Duration> retention) {
+        this(writesDaprReminders, maxWorkflows, maxActivities, retention, GlobalLimits.NONE);
+    }
 
     /** @param workflow {@code spec.workflow} of the Configuration */
     static WorkflowSettings read(ManifestFields workflow) {
@@ -35,10 +40,11 @@ public record WorkflowSettings(
                 false,
                 Math.max(0, workflow.integer("maxConcurrentWorkflowInvocations", 0)),
                 Math.max(0, workflow.integer("maxConcurrentActivityInvocations", 0)),
-                Map.copyOf(retention));
+                Map.copyOf(retention),
+                GlobalLimits.read(workflow));
     }
 
     WorkflowSettings withDaprReminders(boolean writes) {
-        return new WorkflowSettings(writes, maxWorkflows, maxActivities, retention);
+        return new WorkflowSettings(writes, maxWorkflows, maxActivities, retention, globalLimits);
     }
 }

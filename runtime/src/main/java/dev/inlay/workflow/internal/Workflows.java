@@ -56,6 +56,7 @@ public final class Workflows {
     private final Messenger messenger;
     private final WorkflowHost host;
     private final StatusWatchers watchers;
+    private final WorkflowObserver observer;
     private final TimeSource time;
     private final AtomicReference<Instant> lastEvent = new AtomicReference<>(Instant.MIN);
 
@@ -65,12 +66,14 @@ public final class Workflows {
             Messenger messenger,
             WorkflowHost host,
             StatusWatchers watchers,
+            WorkflowObserver observer,
             TimeSource time) {
         this.actors = actors;
         this.types = types;
         this.messenger = messenger;
         this.host = host;
         this.watchers = watchers;
+        this.observer = observer;
         this.time = time;
     }
 
@@ -86,6 +89,10 @@ public final class Workflows {
 
     /** Returns the instance id, which is a random one if the request has none. */
     public Mono<String> start(CreateInstanceRequest request) {
+        return observer.start(request, this::create);
+    }
+
+    private Mono<String> create(CreateInstanceRequest request) {
         return Mono.defer(() -> {
             String id = request.getInstanceId().isEmpty() ? RandomIds.uuid() : request.getInstanceId();
             ExecutionStartedEvent.Builder start = ExecutionStartedEvent.newBuilder()
@@ -129,8 +136,8 @@ public final class Workflows {
     }
 
     private Mono<Void> deliver(String instanceId, UnaryOperator<HistoryEvent.Builder> content) {
-        return Mono.defer(() -> patiently(messenger.deliver(
-                "", instanceId, Arrival.of(content.apply(newEvent()).build()))));
+        return observer.operation(WorkflowObserver.ADD_EVENT, Mono.defer(() -> patiently(messenger.deliver(
+                "", instanceId, Arrival.of(content.apply(newEvent()).build())))));
     }
 
     /** A workflow recognizes a repetition by its timestamp, so each event has its own. */
@@ -159,7 +166,8 @@ public final class Workflows {
                 .doOnSubscribe(subscription -> attempts.incrementAndGet())
                 // The reply to an earlier attempt may have been lost.
                 .onErrorComplete(error -> attempts.get() > 1 && Refusal.of(error) == Refusal.NOT_FOUND);
-        return ended.then(children).flatMap(count -> patiently(own).thenReturn(count + 1));
+        return observer.operation(
+                WorkflowObserver.PURGE, ended.then(children).flatMap(count -> patiently(own).thenReturn(count + 1)));
     }
 
     Mono<Integer> purgeChildren(String instanceId, boolean force) {

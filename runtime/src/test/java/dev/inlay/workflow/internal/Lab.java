@@ -20,6 +20,7 @@ import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.state.ActorStateAccess;
+import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Events;
 import java.time.Duration;
@@ -64,6 +65,11 @@ final class Lab {
     final List<Throwable> failures = new ArrayList<>();
 
     Consumer<ActivityRequest> onActivity = request -> {};
+
+    /** For the instances that are created afterwards, as is the next one. */
+    Telemetry telemetry = Telemetry.none();
+
+    int maxBodySize = MAX_BODY_SIZE;
     Duration stepTime = Duration.ZERO;
     boolean returnsTokens = true;
     int lossPercentage;

@@ -22,7 +22,6 @@ import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.state.StateStore;
-import dev.inlay.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
                 this,
                 new ResourceValueResolver(Lab.APP, this, name -> null),
                 ResiliencyPolicies.none(),
-                Telemetry.none(),
+                lab.telemetry,
                 JsonCodec.standard(),
                 lab.time,
                 () -> null,
@@ -67,7 +66,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
                         peers,
                         () -> new PeerAddress("127.0.0.1", 0),
                         new Readiness()),
-                Lab.MAX_BODY_SIZE);
+                lab.maxBodySize);
         this.actors = new ActorBlock().create(context, NoSettings.INSTANCE);
         actors.startInbound().subscribe();
         LazyWorkflows workflows = new LazyWorkflows(context, settings);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -28,6 +29,13 @@ final class LabScheduler {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     final Map<JobKey, Job> jobs = new LinkedHashMap<>();
+
+    /** Runs when a reminder has ended or was deleted. */
+    Runnable afterRemoval = () -> {};
+
+    /** These are acknowledged, but not stored. */
+    Predicate<Job> isIgnored = job -> false;
+
     int writes;
     boolean isDown;
 
@@ -46,6 +54,9 @@ final class LabScheduler {
     }
 
     void add(Job job) {
+        if (isIgnored.test(job)) {
+            return;
+        }
         writes++;
         jobs.put(job.key(), job);
         fireAfter(job, Duration.between(time.now(), Instant.parse(job.dueTime())));
@@ -62,8 +73,11 @@ final class LabScheduler {
                                 .subscribe(
                                         null,
                                         error -> fireAfter(job, RETRY),
-                                        () -> jobs.computeIfPresent(
-                                                job.key(), (key, present) -> present == job ? null : present));
+                                        () -> {
+                                            jobs.computeIfPresent(
+                                                    job.key(), (key, present) -> present == job ? null : present);
+                                            afterRemoval.run();
+                                        });
                     }
                 },
                 Math.max(0, delay.toNanos()),
@@ -98,6 +112,7 @@ final class LabScheduler {
                 return call(() -> {
                     writes++;
                     jobs.remove(key);
+                    afterRemoval.run();
                     return null;
                 });
             }

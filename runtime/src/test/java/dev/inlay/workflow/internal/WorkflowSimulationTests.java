@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
@@ -39,6 +41,7 @@ class WorkflowSimulationTests {
             return flow.continueAsNew(
                     first + "|" + parallel.stream().map(join).collect(Collectors.joining()) + "|" + flow.join(child));
         });
+        GuardInvariant.watch(lab);
         return lab;
     }
 
@@ -89,14 +92,14 @@ class WorkflowSimulationTests {
             Lab lab = lab(1, writesDaprReminders);
             forbidRepetitions(lab);
             left.set(crash);
-            lab.store.aroundWrite = writer -> {
+            lab.store.aroundWrite = lab.store.aroundWrite.andThen(writer -> {
                 if (left.decrementAndGet() == 0) {
                     lab.kill(lab.instances.stream()
                             .map(instance -> instance.network)
                             .toList()
                             .indexOf(writer));
                 }
-            };
+            });
 
             startAndSignal(lab, "w");
 
@@ -119,6 +122,14 @@ class WorkflowSimulationTests {
                 throw new AssertionError("to repeat with -Dinlay.workflows.seed=" + seed, failure);
             }
         }
+    }
+
+    @Test
+    void theSimulationFailsWithoutGuards() {
+        Lab lab = lab(1, false);
+        lab.scheduler.isIgnored = job -> Guard.isGuard(job.key().name());
+
+        assertThatThrownBy(() -> runWithFaults(lab)).hasMessageContaining("has no guard");
     }
 
     private static void runWithFaults(Lab lab) {

@@ -3,7 +3,10 @@ package dev.inlay.workflow.internal.core;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,21 @@ public final class Admission {
         return verdict;
     }
 
+    /** Accepts the timers that are due and have not fired, the earliest first. */
+    public List<Arrival> acceptDueTimers(Instant now) {
+        return instance.history()
+                .openTasks()
+                .filter(task -> task.hasTimerCreated() && !fireAt(task).isAfter(now))
+                .sorted(Comparator.comparing(Admission::fireAt))
+                .map(timer -> new Arrival(Events.fired(timer, now), instance.generation(), ""))
+                .filter(arrival -> judge(arrival) == Verdict.ACCEPT)
+                .toList();
+    }
+
+    private static Instant fireAt(HistoryEvent timer) {
+        return Events.instant(timer.getTimerCreated().getFireAt());
+    }
+
     private Verdict judgeStart(HistoryEvent event) {
         if (start == null) {
             start = event;
@@ -109,8 +127,7 @@ public final class Admission {
             return judgeResult(arrival, task, start.getExecutionStarted());
         }
         return switch (event.getEventTypeCase()) {
-            case EVENTRAISED -> judgeRaised(event);
-            case EXECUTIONSUSPENDED, EXECUTIONRESUMED -> ifRoom(event);
+            case EVENTRAISED, EXECUTIONSUSPENDED, EXECUTIONRESUMED -> judgeRaised(event);
             // The id that a parent wanted for its child may belong to another workflow.
             case EXECUTIONTERMINATED ->
                 arrival.executionId().isEmpty()
@@ -148,18 +165,12 @@ public final class Admission {
         long fingerprint = RaisedEvents.fingerprint(event);
         if (instance.raised().contains(fingerprint)) {
             return Verdict.DROP;
-        } else if (instance.history().stall() != null) {
+        } else if (event.hasEventRaised() && instance.history().stall() != null) {
             throw Refusal.STALLED.exception();
-        }
-        ifRoom(event);
-        return once(fingerprint);
-    }
-
-    private Verdict ifRoom(HistoryEvent event) {
-        if (bytes + Events.size(event) > maxBytes) {
+        } else if (bytes + Events.size(event) > maxBytes) {
             throw Refusal.INBOX_FULL.exception("the limit of " + maxBytes + " bytes is reached: ", null);
         }
-        return Verdict.ACCEPT;
+        return once(fingerprint);
     }
 
     /** A repetition is acknowledged only when the first one is stored. */

@@ -25,6 +25,7 @@ public final class History {
 
     private final List<HistoryEvent> events = new ArrayList<>();
     private final Map<Integer, HistoryEvent> openTasks = new LinkedHashMap<>();
+    private final Map<Integer, HistoryEvent> tasks = new HashMap<>();
     private final List<String> patches = new ArrayList<>();
 
     /** The timers that limit the wait for an event, by its name in upper case. */
@@ -53,6 +54,7 @@ public final class History {
             obsoleteTimers.remove(resolved);
         } else if (Events.isTask(event)) {
             openTasks.put(event.getEventId(), event);
+            tasks.put(event.getEventId(), event);
         }
         switch (event.getEventTypeCase()) {
             case EXECUTIONSTARTED -> start = start == null ? event : start;
@@ -115,6 +117,11 @@ public final class History {
     /** The task with this id, if it has no result yet. */
     public @Nullable HistoryEvent openTask(int id) {
         return openTasks.get(id);
+    }
+
+    /** The task with this id, with or without a result. */
+    @Nullable HistoryEvent task(int id) {
+        return tasks.get(id);
     }
 
     /** Whether the child of this task was not started. Its id may belong to another workflow. */

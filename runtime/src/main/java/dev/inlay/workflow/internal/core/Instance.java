@@ -106,12 +106,12 @@ public final class Instance {
         return history.end() != null;
     }
 
-    /** Whether this generation has exactly this task, and its result. Takes time in proportion to the history. */
+    /** Whether this generation has exactly this task, and its result. */
     public boolean hasResultOf(HistoryEvent task) {
         Integer id = task.getEventId();
-        boolean isResolved =
-                history.openTask(id) == null || inbox.stream().anyMatch(event -> id.equals(Events.resolvedTask(event)));
-        return isResolved && history.events().contains(task);
+        return task.equals(history.task(id))
+                && (history.openTask(id) == null
+                        || inbox.stream().anyMatch(event -> id.equals(Events.resolvedTask(event))));
     }
 
     /** About how much memory the events take. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recognizes a start or a raised event that its sender repeats, also when the workflow has continued as new in the meantime. Senders give each event
+ * Recognizes a start, a raised event, a suspension or a resumption that its sender repeats, also when the workflow has continued as new in the meantime. Senders give each event
  * a timestamp of its own. Not thread-safe.
  */
 final class RaisedEvents {
@@ -34,7 +34,10 @@ final class RaisedEvents {
     /** Ignores other events. */
     void add(HistoryEvent event) {
         // The start of a later generation has no sender, and a tight loop would have very many.
-        if (event.hasEventRaised() || (event.hasExecutionStarted() && known.isEmpty())) {
+        if (event.hasEventRaised()
+                || event.hasExecutionSuspended()
+                || event.hasExecutionResumed()
+                || (event.hasExecutionStarted() && known.isEmpty())) {
             known.put(fingerprint(event), event.getTimestamp().getSeconds());
         }
     }
@@ -67,7 +70,7 @@ final class RaisedEvents {
                     .array());
             digest.update(raised.getExecutionStarted().getWorkflowInstance().toByteArray());
             digest.update(raised.getEventRaised().getNameBytes().asReadOnlyByteBuffer());
-            digest.update((byte) 0);
+            digest.update((byte) (raised.hasExecutionResumed() ? 1 : 0));
             digest.update(raised.getEventRaised().getInput().getValueBytes().asReadOnlyByteBuffer());
             return ByteBuffer.wrap(digest.digest()).getLong();
         } catch (NoSuchAlgorithmException e) {

@@ -36,8 +36,12 @@ public final class Step {
     /** @param maxBytes of a message to a worker */
     public record Rules(String appId, long maxBytes) {}
 
+    /** @param activity empty for the history */
+    public record Payload(String activity, long bytes) {}
+
     private final Instance instance;
     private final Rules rules;
+    private final List<Payload> payloads = new ArrayList<>();
 
     /** The pending events that this step has taken, from their beginning. */
     private List<HistoryEvent> taken;
@@ -53,7 +57,7 @@ public final class Step {
     /** The first events of a generation that has not begun. */
     private List<HistoryEvent> carried = List.of();
 
-    private boolean isStalled;
+    private @Nullable ExecutionStalledEvent stall;
 
     /** @param pending the inbox, and then the events that are accepted but not stored */
     public Step(Instance instance, List<HistoryEvent> pending, Rules rules, Instant now) {
@@ -143,15 +147,26 @@ public final class Step {
     }
 
     private void begin(Run current, List<HistoryEvent> events, Instant now) {
-        if (past.bytes() + Events.size(events) > rules.maxBytes() * MAX_SHARE_OF_EVENTS) {
-            stall(
-                    StalledReason.PAYLOAD_SIZE_EXCEEDED,
-                    "the history exceeds 95% of the max body size of " + rules.maxBytes()
-                            + " bytes (cure: a larger --max-body-size; for later workflows, smaller payloads or continue-as-new)",
-                    now);
-        } else {
+        if (fits(new Payload("", past.bytes() + Events.size(events)), now)) {
             episode = new Episode(current, past.events(), opened(events, now));
         }
+    }
+
+    /** Otherwise the workflow stalls. The description has no size, so that further events do not add another stall. */
+    private boolean fits(Payload payload, Instant now) {
+        payloads.add(payload);
+        if (payload.bytes() > rules.maxBytes() * MAX_SHARE_OF_EVENTS) {
+            stall(
+                    StalledReason.PAYLOAD_SIZE_EXCEEDED,
+                    (payload.activity().isEmpty()
+                                    ? "the history"
+                                    : "the input of the activity '" + payload.activity() + "'")
+                            + " exceeds 95% of the max body size of " + rules.maxBytes()
+                            + " bytes (cure: increase daprd --max-body-size or inlay.max-body-size; for later"
+                            + " workflows, smaller payloads or continue-as-new)",
+                    now);
+        }
+        return stall == null;
     }
 
     /** What the code must run on next; null if the commit is known. */
@@ -175,8 +190,7 @@ public final class Step {
                 || !patches.subList(0, past.patches().size()).equals(past.patches())) {
             stall(
                     StalledReason.PATCH_MISMATCH,
-                    "Patch mismatch. History patches: " + past.patches() + ", current patches: " + patches
-                            + ". The code lacks a patch that this workflow has passed, or has them in another order.",
+                    "Patch mismatch. History patches: " + past.patches() + ", current patches: " + patches + ". ",
                     now);
             return;
         }
@@ -190,9 +204,13 @@ public final class Step {
                 continueAsNew(replied.run(), end, now);
                 return;
             }
-            events.add(Actions.eventOf(action, replied.run(), rules.appId(), now));
+            HistoryEvent event = Actions.eventOf(action, replied.run(), rules.appId(), now);
+            events.add(event);
             if (action.hasCompleteWorkflow()) {
                 break;
+            } else if (action.hasScheduleTask()
+                    && !fits(new Payload(action.getScheduleTask().getName(), Events.size(event)), now)) {
+                return;
             }
         }
         appended = events;
@@ -245,11 +263,10 @@ public final class Step {
 
     /** The events stay in the inbox, for code that can handle them. */
     public void stall(StalledReason reason, String description, Instant now) {
-        ExecutionStalledEvent stall = ExecutionStalledEvent.newBuilder()
+        stall = ExecutionStalledEvent.newBuilder()
                 .setReason(reason)
                 .setDescription(description)
                 .build();
-        isStalled = true;
         episode = null;
         taken = List.of();
         generation = instance.generation();
@@ -261,7 +278,17 @@ public final class Step {
     }
 
     public boolean isStalled() {
-        return isStalled;
+        return stall != null;
+    }
+
+    /** Null unless the step has stalled. */
+    public @Nullable ExecutionStalledEvent stallReason() {
+        return stall;
+    }
+
+    /** What has been compared with the limit. */
+    public List<Payload> payloads() {
+        return payloads;
     }
 
     /** How many of the pending events the commit has. */

@@ -24,6 +24,7 @@ final class HttpBlocks {
                 new FailedTriggerEndpoints(backend),
                 new WorkflowEndpoints(backend),
                 new WorkflowSearchEndpoints(backend),
+                new WorkflowAdminEndpoints(backend),
                 new ConversationEndpoints());
     }
 }

@@ -103,7 +103,12 @@ public final class WorkflowCalls {
     /** Empty if there is no such workflow. */
     public static Mono<GetWorkflowResponse> get(LazyWorkflows block, String instanceId) {
         return call(block, instanceId, WorkflowError.GET, workflows -> workflows.status(instanceId))
-                .map(WorkflowCalls::describe);
+                .flatMap(status -> block.engine()
+                        .hindranceOf(status)
+                        .map(reason -> describe(status).toBuilder()
+                                .putProperties("inlay.workflow.stuck", reason)
+                                .build())
+                        .switchIfEmpty(Mono.fromSupplier(() -> describe(status))));
     }
 
     private static GetWorkflowResponse describe(WorkflowMetadata status) {

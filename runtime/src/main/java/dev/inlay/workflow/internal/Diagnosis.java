@@ -6,7 +6,9 @@ import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Events;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
@@ -16,11 +18,19 @@ record Diagnosis(RuntimeActors actors, ActorTypes types, WorkerStreams workers, 
 
     static final String METHOD = "InlayExplain";
 
+    /** Polling a workflow that has changed within this time costs no call. */
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_REPLY = 4 << 10;
 
     /** Empty if nothing is known, as from daprd. Never fails. */
-    Mono<String> of(String instanceId) {
+    Mono<String> of(WorkflowMetadata status) {
+        boolean isBusy = Events.instant(status.getLastUpdatedAt()).plus(QUIET).isAfter(time.now());
+        return isBusy || Workflows.hasEnded(status) ? Mono.empty() : ask(status.getInstanceId());
+    }
+
+    private Mono<String> ask(String instanceId) {
         InvokeRequest request =
                 new InvokeRequest("", "POST", METHOD, "", MessageHeaders.empty(), MessageBody.empty(), METHOD);
         return Mono.defer(() -> actors.invoke(types.workflow(instanceId), request))

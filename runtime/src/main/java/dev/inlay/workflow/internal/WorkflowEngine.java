@@ -5,6 +5,7 @@ import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.ActorType;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockContext;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Step;
@@ -13,6 +14,7 @@ import dev.inlay.workflow.internal.search.StoredWorkflows;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -100,11 +102,11 @@ public final class WorkflowEngine {
     }
 
     /**
-     * Why a workflow that has not ended cannot go on, as {@code no_reply: its code has not answered…}. Empty if nothing is known to hinder
+     * Why a workflow cannot go on, as {@code no_reply: its code has not answered…}. Empty if nothing is known to hinder
      * it. Takes at most a second, and never fails.
      */
-    public Mono<String> hindranceOf(String instanceId) {
-        return diagnosis.of(instanceId);
+    public Mono<String> hindranceOf(WorkflowMetadata status) {
+        return diagnosis.of(status);
     }
 
     private synchronized void workersChanged(int count) {
@@ -115,6 +117,8 @@ public final class WorkflowEngine {
                     register(types.activities(""), activityHost),
                     register(types.retention(), retention)));
         } else if (count == 0) {
+            LoggerFactory.getLogger("dapr.runtime.wfengine")
+                    .info("The last workflow worker has disconnected. Workflows wait until an instance has one");
             registration.update(Disposables.disposed());
         }
         isRegistered = count > 0;

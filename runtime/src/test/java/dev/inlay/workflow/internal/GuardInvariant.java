@@ -2,13 +2,16 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Obligations;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -26,6 +29,13 @@ record GuardInvariant(Lab lab) {
         GuardInvariant invariant = new GuardInvariant(lab);
         lab.store.aroundWrite = writer -> invariant.check();
         lab.scheduler.afterRemoval = invariant::check;
+        // The late deletion of an earlier guard would hit the one that has its name.
+        Set<JobKey> guards = new HashSet<>();
+        lab.scheduler.onAdd = job -> {
+            if (Guard.isGuard(job.key().name()) && !guards.add(job.key())) {
+                lab.failures.add(new AssertionError("the name of a guard is used again: " + job.key()));
+            }
+        };
     }
 
     private void check() {

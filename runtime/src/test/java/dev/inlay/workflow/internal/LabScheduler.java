@@ -33,6 +33,8 @@ final class LabScheduler {
     /** Runs when a reminder has ended or was deleted. */
     Runnable afterRemoval = () -> {};
 
+    Consumer<Job> onAdd = job -> {};
+
     /** These are acknowledged, but not stored. */
     Predicate<Job> isIgnored = job -> false;
 
@@ -54,6 +56,7 @@ final class LabScheduler {
     }
 
     void add(Job job) {
+        onAdd.accept(job);
         if (isIgnored.test(job)) {
             return;
         }

@@ -66,7 +66,7 @@ class StuckWorkflowTests {
         }
 
         private String hindrance(String id) {
-            return lab.result(lab.instances.get(0).engine.hindranceOf(id));
+            return lab.result(lab.instances.get(0).engine.hindranceOf(lab.status(id)));
         }
 
         private double gauge(String reason) {
@@ -188,8 +188,9 @@ class StuckWorkflowTests {
         void withoutAWorkerTheStatusSaysSo() {
             lab.start("wait", "a", "");
 
-            lab.workers.get(0).dispose();
             lab.pass(Duration.ofSeconds(1));
+            lab.workers.get(0).dispose();
+            lab.pass(MINUTE);
 
             assertThat(hindrance("a")).startsWith("no_worker: ");
             assertThat(metrics.scrape()).containsPattern("dapr_runtime_workflow_workers\\{.*} 0");

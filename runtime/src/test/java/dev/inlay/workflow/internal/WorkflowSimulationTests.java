@@ -35,7 +35,7 @@ class WorkflowSimulationTests {
                 return flow.input() + "|" + flow.event("go") + "|" + join.apply(echo.apply("d"));
             }
             String first = join.apply(echo.apply("a"));
-            List<Integer> parallel = List.of(echo.apply("b0"), echo.apply("b1"));
+            List<Integer> parallel = List.of(echo.apply("b0"), flow.activity("slow", flow.id() + "#b1"));
             int child = flow.child("child", "", "");
             flow.join(flow.timer(Duration.ofSeconds(2)));
             return flow.continueAsNew(
@@ -137,13 +137,18 @@ class WorkflowSimulationTests {
         lab.returnsTokens = lab.random.nextBoolean();
         lab.lossPercentage = lab.random.nextInt(20);
         ids.forEach(id -> startAndSignal(lab, id));
-        for (int incident = 0; incident < 12; incident++) {
+        for (int incident = 0; incident < 24; incident++) {
             lab.pass(Duration.ofMillis(lab.random.nextInt(lab.random.nextBoolean() ? 30 : 8_000)));
             int victim = lab.random.nextInt(lab.instances.size());
-            switch (lab.random.nextInt(4)) {
+            switch (lab.random.nextInt(6)) {
                 case 0 -> lab.kill(victim);
                 case 1 -> lab.instances.get(victim).network.pause(Duration.ofSeconds(lab.random.nextInt(30)));
                 case 2 -> lab.moveAll(Duration.ofSeconds(lab.random.nextInt(15)));
+                case 3 -> {
+                    lab.workers.get(victim).dispose();
+                    lab.workers.set(victim, lab.instances.get(victim).connectWorker());
+                }
+                case 4 -> lab.stepTime = Duration.ofMillis(lab.random.nextInt(lab.random.nextBoolean() ? 10 : 3_000));
                 default -> {
                     // A fleet whose instances differ in their mode.
                     lab.settings = Lab.settings(lab.random.nextInt(4) == 0 ^ lab.settings.writesDaprReminders());

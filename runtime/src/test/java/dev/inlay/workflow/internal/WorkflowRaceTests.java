@@ -3,9 +3,11 @@ package dev.inlay.workflow.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionSuspendedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
 import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
@@ -118,6 +120,21 @@ class WorkflowRaceTests {
 
         assertThat(lab.output("w")).isEqualTo("ab");
         assertThat(lab.activities).containsExactly("a", "b");
+    }
+
+    @Test
+    void aResultThatOvertakesTheCommitThatEndsAStallIsNotDropped() {
+        HistoryEvent.Builder event = Events.at(Instant.EPOCH);
+        HistoryEvent start = event.setExecutionStarted(ExecutionStartedEvent.getDefaultInstance())
+                .build();
+        HistoryEvent stall = event.setExecutionStalled(ExecutionStalledEvent.getDefaultInstance())
+                .build();
+        HistoryEvent result =
+                event.setTaskCompleted(TaskCompletedEvent.getDefaultInstance()).build();
+        Instance instance = new Instance("a", new Commit(1, List.of(stall), List.of(start), null, null));
+
+        assertThat(new Admission(instance, Lab.MAX_BODY_SIZE).judge(Arrival.of(result)))
+                .isEqualTo(Admission.Verdict.HOLD);
     }
 
     @Test

@@ -156,9 +156,12 @@ public final class Admission {
         return mayBeEarly && isMidStep() ? Verdict.HOLD : Verdict.DROP;
     }
 
-    /** With Dapr's reminders, a step fulfils its obligations before its commit, while its events are in the inbox. */
+    /**
+     * With Dapr's reminders, a step fulfils its obligations before its commit, while its events are in the inbox. That includes the step
+     * that ends a stall.
+     */
     private boolean isMidStep() {
-        return !instance.inbox().isEmpty() && instance.history().stall() == null;
+        return !instance.inbox().isEmpty();
     }
 
     private Verdict judgeRaised(HistoryEvent event) {

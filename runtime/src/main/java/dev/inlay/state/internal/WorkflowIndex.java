@@ -28,7 +28,13 @@ public interface WorkflowIndex {
      * @param expected the revision that it replaces
      * @param revision positive, and never used before
      */
-    record Change(String instanceId, @Nullable WorkflowRow row, long expected, long revision) {}
+    record Change(String instanceId, @Nullable WorkflowRow row, long expected, long revision) {
+
+        /** An upper bound of its size in memory. */
+        public long bytes() {
+            return 2L * WorkflowRow.MAX_LENGTH * (3 + (row == null ? 0 : row.tags().size()));
+        }
+    }
 
     /** The revisions of rows and tombstones by their ids, of which there is at least one. Absent ones are left out. */
     Mono<Map<String, Long>> revisions(List<String> instanceIds);

@@ -98,9 +98,4 @@ public record WorkflowRow(
     public Position position() {
         return new Position(micros(createdAt), instanceId);
     }
-
-    /** An upper bound of its size in memory. */
-    public long bytes() {
-        return 2L * MAX_LENGTH * (3 + tags.size());
-    }
 }

@@ -2,6 +2,7 @@ package dev.inlay.brokers;
 
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.postgres.PostgresPair;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class PostgresStateStoreKitTests {
         }
     }
 
-    abstract static class Kit extends StateStoreKit {
+    abstract static class Kit extends StateStoreKit implements WorkflowIndexRules {
 
         private final String version;
 

@@ -2,6 +2,7 @@ package dev.inlay.component.redis;
 
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The Redis store keeps what every store promises, on a real redis-server. */
 @Tag("slow")
-class RedisStateStoreKitTests extends StateStoreKit {
+class RedisStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     private static @Nullable TestRedis redis;
 

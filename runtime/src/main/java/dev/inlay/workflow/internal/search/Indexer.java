@@ -51,18 +51,13 @@ public final class Indexer {
             this.change = change;
             this.knownSince = knownSince;
         }
-
-        long bytes() {
-            WorkflowRow row = change.row();
-            return row == null ? WorkflowRow.MAX_LENGTH : row.bytes();
-        }
     }
 
     public Indexer(AppIdentity app, StoredWorkflows stored, TimeSource time) {
         this.stored = stored;
         this.index = new IndexAccess(stored.store(), app.namespaceOrDefault() + "/" + app.appId());
         this.time = time.uncontrolled();
-        this.batcher = Batcher.<Write>builder("the index of workflows", Write::bytes, this::writeBatch)
+        this.batcher = Batcher.<Write>builder("the index of workflows", write -> write.change.bytes(), this::writeBatch)
                 .batchCount(WorkflowIndex.MAX_BATCH)
                 .resultsOn(this.time.detachedScheduler())
                 .build();

@@ -9,6 +9,7 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MySqlStateStoreKitTests extends StateStoreKit {
+class MySqlStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     private static final MySqlServer SERVER = MySqlServer.shared();
 

@@ -53,6 +53,7 @@ final class Lab {
     final TimeSource time = TimeSource.of(clock);
     final Random random;
     final LabStore store = new LabStore();
+    final LabIndex index = new LabIndex();
     final LabScheduler scheduler = new LabScheduler(clock, this::deliver);
     final Map<String, Flow.Code> workflows = new HashMap<>();
     final List<LabInstance> instances = new ArrayList<>();
@@ -175,6 +176,14 @@ final class Lab {
         instances.get(number).engine.close();
         instances.set(number, newInstance(number));
         workers.set(number, instances.get(number).connectWorker());
+    }
+
+    /** Other processes take their places, but these go on. */
+    void replaceAll() {
+        for (int number = 0; number < size; number++) {
+            instances.set(number, newInstance(number));
+            workers.set(number, instances.get(number).connectWorker());
+        }
     }
 
     void killAll() {

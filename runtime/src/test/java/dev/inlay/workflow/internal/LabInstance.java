@@ -39,6 +39,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
 
     private final Lab lab;
     private final StateStore store;
+    private final StateStore indexedStore;
     private final BlockInstance<NoSettings> actors;
 
     LabInstance(Lab lab, Faults network, LabPlacement placement, OutgoingActorCalls peers, WorkflowSettings settings) {
@@ -46,6 +47,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
         this.network = network;
         this.placement = placement;
         this.store = lab.store.through(network);
+        this.indexedStore = lab.index.addTo(store, network);
         BlockContext context = new BlockContext(
                 Lab.APP,
                 this,
@@ -131,12 +133,12 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
 
     @Override
     public StateStore ifReady() {
-        return store;
+        return lab.index.exists ? indexedStore : store;
     }
 
     @Override
     public Mono<StateStore> whenReady() {
-        return Mono.just(store);
+        return Mono.just(ifReady());
     }
 
     @Override

@@ -40,7 +40,7 @@ final class LabStore {
         return new StateStore() {
             @Override
             public Set<StateFeature> features() {
-                return Set.of(StateFeature.ETAG, StateFeature.TRANSACTIONAL, StateFeature.TTL);
+                return Set.of(StateFeature.ETAG, StateFeature.TRANSACTIONAL, StateFeature.TTL, StateFeature.KEYS_LIKE);
             }
 
             @Override
@@ -64,6 +64,16 @@ final class LabStore {
                                 .map(each -> new StoreGetResult(each.key(), values.get(each.key()), null))
                                 .toList())
                         .flatMapIterable(results -> results);
+            }
+
+            /** Only for a pattern with one wildcard. */
+            @Override
+            public Flux<String> keysLike(String pattern) {
+                String[] parts = pattern.split("%", -1);
+                return call(() -> values.keySet().stream()
+                                .filter(key -> key.startsWith(parts[0]) && key.endsWith(parts[1]))
+                                .toList())
+                        .flatMapIterable(keys -> keys);
             }
 
             @Override

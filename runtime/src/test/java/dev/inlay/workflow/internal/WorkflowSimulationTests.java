@@ -27,6 +27,7 @@ class WorkflowSimulationTests {
 
     private static Lab lab(long seed, boolean writesDaprReminders) {
         Lab lab = new Lab(seed, 3, Lab.settings(writesDaprReminders));
+        lab.index.exists = seed % 2 == 0;
         lab.workflows.put("child", flow -> flow.call("echo", flow.id() + "#c").split("#", -1)[1]);
         lab.workflows.put("order", flow -> {
             Function<String, Integer> echo = value -> flow.activity("echo", flow.id() + "#" + value);

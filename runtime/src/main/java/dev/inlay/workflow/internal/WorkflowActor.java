@@ -21,12 +21,9 @@ import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import dev.inlay.workflow.internal.search.IndexDebt;
 import dev.inlay.workflow.internal.search.Indexer;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -41,9 +38,6 @@ import reactor.core.publisher.Mono;
  * {@link Serial}, with one read or write at a time.
  */
 final class WorkflowActor {
-
-    /** How far the clock of the scheduler may be ahead. */
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     /** What all activations share. */
     record Parts(
@@ -66,20 +60,15 @@ final class WorkflowActor {
     private final Debts debts;
     private final IndexDebt indexRow;
     private final Ledger ledger;
+    private final Steps steps;
     private final Patience patience;
     private final Serial serial = new Serial(this::fail);
     private final Mailbox mailbox = new Mailbox();
     private Instance instance;
     private Admission admission;
-    private @Nullable RunningStep running;
     private @Nullable Throwable ending;
     private boolean isLoaded;
     private boolean isBusy;
-
-    /** The code is stalled or has no worker. It is tried again when the guard fires, or a worker connects. */
-    private boolean isPaused;
-
-    private boolean isStartDue;
 
     private volatile @Nullable WorkflowMetadata status;
 
@@ -98,6 +87,7 @@ final class WorkflowActor {
                 time);
         this.indexRow = new IndexDebt(key.id(), parts.indexer(), this::execute);
         this.ledger = new Ledger(parts, debts);
+        this.steps = new Steps(parts, () -> instance, mailbox, this::execute);
         this.patience = new Patience(time, () -> execute(this::losePatience));
         this.instance = new Instance(key.id());
         this.admission = newAdmission();
@@ -118,7 +108,7 @@ final class WorkflowActor {
     }
 
     void workerConnected() {
-        execute(() -> isPaused = false);
+        execute(steps::resume);
     }
 
     /** What is owed stays with the guard. */
@@ -167,15 +157,12 @@ final class WorkflowActor {
     private void proceed() {
         if (patience.isOver()) {
             mailbox.refuseHeld();
-            if (running != null && delaysTermination(running)) {
-                running.cancel();
-                running = null;
+            if (steps.delayTermination()) {
+                steps.cancel();
             }
         }
-        if (running == null) {
-            beginStep();
-        }
-        RunningStep step = running;
+        steps.begin(this::fulfilAhead);
+        RunningStep step = steps.running();
         // A stall leaves its events in the inbox, so they must be there.
         if (step != null && step.isReady() && !(step.step().isStalled() && mailbox.hasAccepted())) {
             commit(step);
@@ -190,12 +177,12 @@ final class WorkflowActor {
         }
     }
 
-    private boolean delaysTermination(@Nullable RunningStep step) {
-        return step != null && !step.terminates() && !step.isReady() && Step.terminates(pending());
+    private Mono<List<HistoryEvent>> fulfilAhead(Step step) {
+        return parts.writesDaprReminders() ? debts.fulfilAhead(ledger.ofStep(instance, step, true)) : Mono.just(List.of());
     }
 
     private boolean hasWaiting() {
-        return mailbox.hasWaiting() || delaysTermination(running);
+        return mailbox.hasWaiting() || steps.delayTermination();
     }
 
     private void read(Letter letter) {
@@ -227,33 +214,24 @@ final class WorkflowActor {
             }
             case DROP -> mailbox.answer(letter, null);
             case HOLD -> mailbox.hold(letter);
-            case RESTART -> {
-                if (running == null && ledger.isSettled(instance)) {
-                    List<HistoryEvent> start = List.of(arrival.event());
-                    mailbox.accept(letter);
-                    mailbox.done();
-                    isStartDue = false;
-                    write(
-                            Commit.restart(instance, arrival.event()),
-                            1,
-                            ledger.ofInbox(instance, start, instance.generation() + 1));
-                } else {
-                    mailbox.hold(letter);
-                }
-            }
+            case RESTART -> restart(letter, arrival.event());
         }
     }
 
-    private void wake(Letter letter, String reminder) {
-        isPaused = false;
-        guard.fired(reminder);
-        if (running != null) {
-            running.reportIfSlow();
+    private void restart(Letter letter, HistoryEvent start) {
+        if (steps.isRunning() || !ledger.isSettled(instance)) {
+            mailbox.hold(letter);
+            return;
         }
-        Instant start = instance.scheduledStart(instance.inbox());
-        isStartDue |= reminder.startsWith(Reminders.START)
-                && start != null
-                && start.isBefore(time.now().plus(CLOCK_SKEW));
+        mailbox.accept(letter);
+        mailbox.done();
+        Commit commit = Commit.restart(instance, start);
+        write(commit, 1, ledger.ofInbox(instance, commit.inbox(), commit.generation()));
+    }
+
+    private void wake(Letter letter, String reminder) {
+        guard.fired(reminder);
+        steps.reminderFired(reminder);
         boolean isOwn = guard.isOwn(reminder);
         // daprd has fulfilled its obligations before its commit.
         boolean inherits = !isOwn && Guard.isGuard(reminder);
@@ -304,41 +282,10 @@ final class WorkflowActor {
         whileBusy(letter, guard.ensure().then(store.write(instance, commit)), true, () -> committed(commit, 0, owed));
     }
 
-    private List<HistoryEvent> pending() {
-        return parts.writesDaprReminders() || !mailbox.hasAccepted()
-                ? instance.inbox()
-                : Stream.concat(instance.inbox().stream(), mailbox.acceptedEvents().stream())
-                        .toList();
-    }
-
-    private boolean isDue(List<HistoryEvent> pending) {
-        Instant start = instance.scheduledStart(pending);
-        return start == null || isStartDue || !start.isAfter(time.now()) || Step.terminates(pending);
-    }
-
-    private void beginStep() {
-        List<HistoryEvent> pending = pending();
-        boolean terminates = Step.terminates(pending);
-        if (pending.isEmpty() || !isDue(pending) || (isPaused && !terminates)) {
-            return;
-        }
-        running = new RunningStep(
-                new Step(instance, pending, parts.rules(), time.now()), terminates, this::execute, parts);
-        running.start(
-                step -> parts.writesDaprReminders()
-                        ? debts.fulfilAhead(ledger.ofStep(instance, step, true))
-                        : Mono.just(List.of()),
-                () -> {
-                    running = null;
-                    isPaused = true;
-                });
-    }
-
     private void commit(RunningStep ready) {
         Step step = ready.step();
         Commit commit = ready.commit();
-        running = null;
-        isPaused = step.isStalled();
+        steps.finish(step.isStalled());
         if (step.isStalled() && commit.appended().isEmpty()) {
             proceed();
         } else {
@@ -367,7 +314,7 @@ final class WorkflowActor {
         }
         boolean hasGoneOn = !commit.appended().isEmpty() && instance.history().stall() == null;
         parts.hindrances().clear(instance.id(), hasGoneOn ? null : Hindrance.STORE);
-        if (running == null) {
+        if (!steps.isRunning()) {
             patience.reset(false);
         }
         changed();
@@ -391,7 +338,7 @@ final class WorkflowActor {
     }
 
     private boolean isOwing() {
-        return debts.needGuard() || indexRow.isOpen() || (!instance.inbox().isEmpty() && isDue(instance.inbox()));
+        return debts.needGuard() || indexRow.isOpen() || steps.isInboxDue();
     }
 
     /** Nothing can be done until a letter, the worker or an obligation is back. */
@@ -399,9 +346,9 @@ final class WorkflowActor {
         if (hasWaiting()) {
             patience.start();
         } else {
-            patience.reset(patience.isOver() && running != null);
+            patience.reset(patience.isOver() && steps.isRunning());
         }
-        if (running != null || isOwing()) {
+        if (steps.isRunning() || isOwing()) {
             return;
         }
         // The result of a task that runs elsewhere will soon need the guard again, so it is left to expire.
@@ -459,9 +406,7 @@ final class WorkflowActor {
             ending = reason;
             status = null;
             patience.reset(false);
-            if (running != null) {
-                running.cancel();
-            }
+            steps.cancel();
             debts.withdrawAll();
             indexRow.withdraw();
             store.state().end();

@@ -1,5 +1,6 @@
 // Runs workflows with Dapr's JavaScript SDK. Prints "halfway" when the test is to kill the sidecar, and exits after a failed check.
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { DaprWorkflowClient, WorkflowRuntime, WorkflowRuntimeStatus } from "@dapr/dapr";
 
@@ -47,10 +48,14 @@ async function* survivor(flow) {
   return yield flow.callChildWorkflow(chain, 1);
 }
 
-const runtime = new WorkflowRuntime(address);
-[double, count, hangOnce].forEach((activity) => runtime.registerActivity(activity));
-[chain, fanOut, approval, parent, countUp, survivor].forEach((workflow) => runtime.registerWorkflow(workflow));
-await runtime.start();
+async function startWorker() {
+  const runtime = new WorkflowRuntime(address);
+  [double, count, hangOnce].forEach((activity) => runtime.registerActivity(activity));
+  [chain, fanOut, approval, parent, countUp, survivor].forEach((workflow) => runtime.registerWorkflow(workflow));
+  await runtime.start();
+}
+
+await startWorker();
 const client = new DaprWorkflowClient(address);
 
 function check(description, actual, expected) {
@@ -67,8 +72,8 @@ async function output(instance) {
   return state.serializedOutput;
 }
 
-async function awaitAttempt(attempt) {
-  while (runs.hangOnce < attempt) {
+async function until(condition) {
+  while (!condition()) {
     await setTimeout(50);
   }
 }
@@ -92,8 +97,10 @@ await client.purgeWorkflow(instance);
 check("purge", await client.getWorkflowState(instance, false), undefined);
 
 instance = await start(survivor);
-await awaitAttempt(1);
+await until(() => runs.hangOnce === 1);
 console.log("halfway");
-await awaitAttempt(2);
+// The worker of this SDK does not reconnect if its first stream fails.
+await until(() => existsSync(process.env.RESTARTED_FILE));
+await startWorker();
 check("killed sidecar", [await output(instance), runs.count, runs.hangOnce], ["8", 1, 2]);
 process.exit(0);

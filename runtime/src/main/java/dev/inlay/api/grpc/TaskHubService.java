@@ -95,14 +95,12 @@ final class TaskHubService {
         add(TaskHubSidecarServiceGrpc.getResumeInstanceMethod(), this::resume);
         add(TaskHubSidecarServiceGrpc.getPurgeInstancesMethod(), this::purge);
         add(TaskHubSidecarServiceGrpc.getListInstanceIDsMethod(), this::listIds);
-        add(
-                TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(),
-                request -> workflows()
-                        .rerun(request)
-                        .delayUntil(this::awaitOwnStart)
-                        .map(id -> RerunWorkflowFromEventResponse.newBuilder()
-                                .setNewInstanceID(id)
-                                .build()));
+        add(TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(), request -> workflows()
+                .rerun(request)
+                .delayUntil(this::awaitOwnStart)
+                .map(id -> RerunWorkflowFromEventResponse.newBuilder()
+                        .setNewInstanceID(id)
+                        .build()));
         add(TaskHubSidecarServiceGrpc.getGetInstanceHistoryMethod(), request -> workflows()
                 .history(request.getInstanceId())
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))

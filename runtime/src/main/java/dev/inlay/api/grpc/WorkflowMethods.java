@@ -35,7 +35,11 @@ final class WorkflowMethods implements GrpcBlock {
                 DaprGrpc.getStartWorkflowAlpha1Method(),
                 DaprGrpc.getStartWorkflowBeta1Method(),
                 handlers.of(this::start));
-        add(methods, DaprGrpc.getGetWorkflowAlpha1Method(), DaprGrpc.getGetWorkflowBeta1Method(), handlers.of(this::get));
+        add(
+                methods,
+                DaprGrpc.getGetWorkflowAlpha1Method(),
+                DaprGrpc.getGetWorkflowBeta1Method(),
+                handlers.of(this::get));
         add(
                 methods,
                 DaprGrpc.getPurgeWorkflowAlpha1Method(),

@@ -99,9 +99,11 @@ class WorkflowApiTests {
 
     @Test
     void httpTerminatesAndPurgesChildrenToo() throws Exception {
-        String id = JSON.readTree(post("Supervisor/start", "")).path("instanceID").asText();
+        String id =
+                JSON.readTree(post("Supervisor/start", "")).path("instanceID").asText();
         awaitStatus(id + "-child", "RUNNING");
-        assertThat(send("POST", WORKFLOWS + id + "/purge", "").body()).contains("ERR_PURGE_WORKFLOW", "not yet completed");
+        assertThat(send("POST", WORKFLOWS + id + "/purge", "").body())
+                .contains("ERR_PURGE_WORKFLOW", "not yet completed");
 
         post(id + "/terminate", "");
         awaitStatus(id, "TERMINATED");

@@ -2,6 +2,7 @@ package dev.inlay.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,10 +35,13 @@ class WorkflowSdkTests {
         try (TestRuntimes runtimes = new TestRuntimes(folder)) {
             WorkflowSidecar sidecar =
                     new WorkflowSidecar(runtimes, "shop", "--workflows-dapr-reminders=" + hasDaprReminders);
-            ScriptProcess script = runtimes.closeLater(ScriptProcess.start(
-                    scripts, runtimes.createFolder("script"), Map.of("DAPR_GRPC_PORT", sidecar.grpcPort()), command));
+            Path restarted = folder.resolve("restarted");
+            Map<String, Object> environment = Map.of("DAPR_GRPC_PORT", sidecar.grpcPort(), "RESTARTED_FILE", restarted);
+            Path output = runtimes.createFolder("script");
+            ScriptProcess script = runtimes.closeLater(ScriptProcess.start(scripts, output, environment, command));
             script.awaitLine("halfway");
             sidecar.killAndRestart();
+            Files.createFile(restarted);
             script.awaitSuccess(LIMIT);
             assertThat(script.lines()).as(script::output).contains("ok - killed sidecar");
         }

@@ -221,6 +221,26 @@ class WorkflowSearchTests {
     }
 
     @Test
+    void aCrashAfterAPurgeLeavesNoRow() {
+        lab.start("sequence", "a", "0");
+        lab.pass(MINUTE);
+        lab.store.aroundWrite = writer -> {
+            if (lab.keys().isEmpty()) {
+                lab.store.aroundWrite = later -> {};
+                lab.killAll();
+            }
+        };
+
+        lab.client().purge("a", false, false).onErrorComplete().subscribe();
+        lab.pass(SECOND);
+        assertThat(lab.keys()).isEmpty();
+        assertThat(all()).hasSize(1);
+
+        lab.pass(MINUTE);
+        assertThat(all()).isEmpty();
+    }
+
+    @Test
     void aTombstoneIsDeletedByALaterPurge() {
         for (String id : List.of("a", "b")) {
             lab.pass(Duration.ofHours(2));

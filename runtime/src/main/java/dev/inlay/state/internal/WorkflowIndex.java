@@ -32,7 +32,9 @@ public interface WorkflowIndex {
 
         /** An upper bound of its size in memory. */
         public long bytes() {
-            return 2L * WorkflowRow.MAX_LENGTH * (3 + (row == null ? 0 : row.tags().size()));
+            return 2L
+                    * WorkflowRow.MAX_LENGTH
+                    * (3 + (row == null ? 0 : row.tags().size()));
         }
     }
 

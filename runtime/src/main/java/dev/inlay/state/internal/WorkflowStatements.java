@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** The statements of a {@link SqlWorkflowIndex}. All methods block. */
 record WorkflowStatements(WorkflowTables tables, String app) {
 
-    private static final String COLUMNS = "w.instance_id, w.name, w.version, w.status, w.created_at, w.updated_at, w.tags";
+    private static final String COLUMNS =
+            "w.instance_id, w.name, w.version, w.status, w.created_at, w.updated_at, w.tags";
 
     /** @param row null for a tombstone */
     private record Stored(long revision, @Nullable WorkflowRow row) {}
@@ -180,11 +181,12 @@ record WorkflowStatements(WorkflowTables tables, String app) {
         }
         // The key of the tags has the order of the result.
         String ordered = filter.tags().isEmpty() ? "w" : "t0";
-        sql.append(" where %1$s.app = ? and %1$s.created_at between ? and ? and (%1$s.created_at < ? or %1$s.instance_id < ?)"
-                .formatted(ordered));
+        sql.append(
+                " where %1$s.app = ? and %1$s.created_at between ? and ? and (%1$s.created_at < ? or %1$s.instance_id < ?)"
+                        .formatted(ordered));
         long before = filter.before().micros();
-        parameters.addAll(
-                List.of(app, filter.fromMicros(), before, before, filter.before().instanceId()));
+        parameters.addAll(List.of(
+                app, filter.fromMicros(), before, before, filter.before().instanceId()));
         String name = filter.name();
         if (name != null) {
             sql.append(" and w.name = ?");

@@ -60,7 +60,10 @@ class WorkflowSearchTests {
     }
 
     private List<String> ids(String name, List<String> statuses, List<String> tags, Instant after, Instant before) {
-        return lab.result(search().find(new WorkflowQuery(name, statuses, tags, after, before, 10, null))).items().stream()
+        return lab
+                .result(search().find(new WorkflowQuery(name, statuses, tags, after, before, 10, null)))
+                .items()
+                .stream()
                 .map(WorkflowRow::instanceId)
                 .toList();
     }

@@ -62,7 +62,8 @@ record MongoWorkflowIndex(MongoConnection connection, MongoMetadata metadata, St
     /** Creates the indexes of the collection. */
     Mono<WorkflowIndex> open() {
         Mono<Document> checked = this.<Document>call(
-                        0, collection -> collection.find(Filters.eq(ID, "format")).first())
+                        0,
+                        collection -> collection.find(Filters.eq(ID, "format")).first())
                 .doOnNext(format -> NewerFormatException.checkDocument("the collection " + name(), format, FORMAT))
                 .onErrorMap(NewerFormatException.class, IndexUnusableException::new);
         List<IndexModel> indexes = List.of(
@@ -71,8 +72,8 @@ record MongoWorkflowIndex(MongoConnection connection, MongoMetadata metadata, St
                 new IndexModel(Indexes.ascending(APP, STATUS, CREATED, INSTANCE)),
                 new IndexModel(Indexes.ascending(APP, TERMS, CREATED, INSTANCE)),
                 new IndexModel(Indexes.ascending(APP, PURGED)));
-        return checked.then(this.<Void>call(
-                        0, collection -> Flux.from(collection.createIndexes(indexes)).then()))
+        return checked.then(this.<Void>call(0, collection -> Flux.from(collection.createIndexes(indexes))
+                        .then()))
                 .thenReturn(this);
     }
 

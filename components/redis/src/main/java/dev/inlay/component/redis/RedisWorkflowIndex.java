@@ -165,8 +165,9 @@ final class RedisWorkflowIndex implements WorkflowIndex {
     }
 
     private Mono<Step> step(WorkflowFilter filter) {
-        return candidates(filter).flatMap(positions -> read(
-                        positions.stream().map(Position::instanceId).toList())
+        return candidates(filter).flatMap(positions -> read(positions.stream()
+                        .map(Position::instanceId)
+                        .toList())
                 .map(found -> {
                     List<WorkflowRow> rows = new ArrayList<>();
                     for (Position position : positions) {

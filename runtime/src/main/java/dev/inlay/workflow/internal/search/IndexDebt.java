@@ -109,8 +109,7 @@ public final class IndexDebt {
 
     private void writeAfter(Duration delay) {
         long untilTick = TICK_NANOS - Math.floorMod(time.nanoTime() + delay.toNanos(), TICK_NANOS);
-        Mono.delay(delay.plusNanos(untilTick), time.detachedScheduler())
-                .subscribe(tick -> serial.execute(this::write));
+        Mono.delay(delay.plusNanos(untilTick), time.detachedScheduler()).subscribe(tick -> serial.execute(this::write));
     }
 
     private void write() {

@@ -54,8 +54,8 @@ public record WorkflowQuery(
         } else if (tags.size() > MAX_TAGS) {
             throw invalid("there are " + tags.size() + " tags (expected: at most " + MAX_TAGS + ")");
         } else if (!tags.stream().allMatch(tag -> tag.contains("=") && WorkflowRow.isStorable(tag))) {
-            throw invalid("a tag is not valid (expected: key=value, with at most " + WorkflowRow.MAX_LENGTH
-                    + " characters)");
+            throw invalid(
+                    "a tag is not valid (expected: key=value, with at most " + WorkflowRow.MAX_LENGTH + " characters)");
         }
         WorkflowFilter filter = new WorkflowFilter(
                 name,

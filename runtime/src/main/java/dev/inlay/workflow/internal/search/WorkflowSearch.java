@@ -65,7 +65,10 @@ public final class WorkflowSearch {
 
     private Mono<List<WorkflowRow>> scan(WorkflowFilter filter, int limit) {
         Flux<WorkflowRow> rows = stored.ids().flatMap(stored::row, READS_OF_A_SCAN);
-        return first(rows.filter(filter::matches), Comparator.comparing(WorkflowRow::position, Position.NEWEST_FIRST), limit);
+        return first(
+                rows.filter(filter::matches),
+                Comparator.comparing(WorkflowRow::position, Position.NEWEST_FIRST),
+                limit);
     }
 
     /**
@@ -116,7 +119,11 @@ public final class WorkflowSearch {
                                 WorkflowFilter.ALL.olderThan(rows.get(size - 1).position()), size))
                 .concatMapIterable(rows -> rows, 1)
                 .map(WorkflowRow::instanceId)
-                .flatMap(id -> stored.row(id).hasElement().flatMap(exists -> exists ? Mono.<Boolean>empty() : indexer.refresh(id)), READS_OF_A_SCAN)
+                .flatMap(
+                        id -> stored.row(id)
+                                .hasElement()
+                                .flatMap(exists -> exists ? Mono.<Boolean>empty() : indexer.refresh(id)),
+                        READS_OF_A_SCAN)
                 .then();
     }
 }

@@ -41,7 +41,8 @@ public interface WorkflowIndexRules {
         assertThat(index.write(change(running, ABSENT, Long.MAX_VALUE))).containsExactly(Long.MAX_VALUE);
         assertThat(index.write(change(completed, Long.MAX_VALUE - 1, 2))).isEmpty();
         assertThat(index.write(change(completed, Long.MAX_VALUE, 3))).containsExactly(3L);
-        assertThat(index.write(change(running, ABSENT, 4), change(running, Long.MAX_VALUE, 5), change(other, ABSENT, 6)))
+        assertThat(index.write(
+                        change(running, ABSENT, 4), change(running, Long.MAX_VALUE, 5), change(other, ABSENT, 6)))
                 .containsExactly(6L);
 
         assertThat(index.all()).containsExactly(other, completed);
@@ -130,7 +131,8 @@ public interface WorkflowIndexRules {
     @Test
     default void strings_of_workflows_are_kept_and_compared_exactly() {
         IndexUnderTest index = IndexUnderTest.in(component());
-        List<WorkflowRow> rows = Stream.of("a", "A", "a ", "ä", "a%", "_", "'; --", "\\\"", "$1 ?", "$a.b", "{x}", "ｚ", "😀")
+        List<WorkflowRow> rows = Stream.of(
+                        "a", "A", "a ", "ä", "a%", "_", "'; --", "\\\"", "$1 ?", "$a.b", "{x}", "ｚ", "😀")
                 .map(text -> new WorkflowRow(text, text, text, "RUNNING", NOW, NOW, Map.of(text, text)))
                 .toList();
         index.insert(rows);

@@ -1,10 +1,8 @@
 package dev.inlay.actor;
 
-import dev.inlay.component.AppIdentity;
-import java.util.function.Consumer;
-import dev.inlay.peer.internal.RuntimeActorCalls;
-import dev.inlay.actor.internal.RuntimeHost;
 import dev.inlay.actor.ActorApplications.Target;
+import dev.inlay.actor.internal.RuntimeHost;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
@@ -17,6 +15,7 @@ import dev.inlay.peer.ActorReminder;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerException;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.placement.ActorLocation;
 import dev.inlay.placement.Placement;
 import dev.inlay.resiliency.Policy;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,19 +1,20 @@
 package dev.inlay.actor;
 
-import dev.inlay.placement.ActorLocation;
+import dev.inlay.actor.internal.RuntimeHost;
 import dev.inlay.internal.delivery.Backoff;
-import java.time.Duration;
-import reactor.core.publisher.Flux;
-import dev.inlay.time.internal.Handoff;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import reactor.core.publisher.Mono;
-import java.util.Optional;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.internal.OutgoingActorStreams;
+import dev.inlay.placement.ActorLocation;
 import dev.inlay.placement.Placement;
-import dev.inlay.actor.internal.RuntimeHost;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import java.time.Duration;
+import java.util.Optional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 /** Routes calls with a stream of responses, as Dapr's {@code CallActorStream}. They hold no turn, so they never delay a move. Thread-safe. */
 final class ActorStreams {
 
@@ -43,10 +44,8 @@ final class ActorStreams {
     }
 
     private Flux<InvokeResponse> repeated(Flux<InvokeResponse> stream) {
-        return stream.onErrorComplete()
-                .repeatWhen(ends -> ends.index()
-                        .concatMap(end ->
-                                Mono.delay(RECONNECT.after((int) Math.min(end.getT1() + 1, 100)), time.scheduler())));
+        return stream.onErrorComplete().repeatWhen(ends -> ends.index()
+                .concatMap(end -> Mono.delay(RECONNECT.after((int) Math.min(end.getT1() + 1, 100)), time.scheduler())));
     }
 
     private Flux<InvokeResponse> open(ActorLocation location, ActorKey actor, InvokeRequest request) {

@@ -1,6 +1,5 @@
 package dev.inlay.actor;
 
-import reactor.core.publisher.Flux;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.internal.FencedState;
 import dev.inlay.actor.internal.RuntimeActors;
@@ -16,6 +15,7 @@ import dev.inlay.state.StoredValue;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Gives the runtime the actor types that {@link Actors} refuses to applications. */

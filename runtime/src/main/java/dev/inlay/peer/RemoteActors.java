@@ -1,7 +1,5 @@
 package dev.inlay.peer;
 
-import reactor.core.publisher.Flux;
-import dev.inlay.peer.internal.OutgoingActorStreams;
 import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.annotation.InternalApi;
@@ -11,12 +9,14 @@ import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.OutgoingActorStreams;
 import dev.inlay.protocol.internal.peer.Actor;
 import dev.inlay.protocol.internal.peer.Reminder;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Calls actors in other instances by Dapr's {@code CallActor}, {@code CallActorStream} and {@code CallActorReminder}. */
@@ -66,7 +66,8 @@ public final class RemoteActors implements OutgoingActorCalls, OutgoingActorStre
                 .onErrorMap(StatusRuntimeException.class, error -> PeerException.of(Status.fromThrowable(error)))
                 .map(envelope -> ResponseEnvelope.read(
                         envelope,
-                        MessageBody.of(envelope.getMessage().getData().getValue().toByteArray()),
+                        MessageBody.of(
+                                envelope.getMessage().getData().getValue().toByteArray()),
                         json));
     }
 

@@ -1,12 +1,12 @@
 package dev.inlay.peer;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import reactor.core.publisher.Flux;
-import java.util.function.Function;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.BaseSubscriber;
+import reactor.core.publisher.Flux;
 
 /** Sends a stream of responses as fast as the caller reads them. */
 final class ResponseStream<T> extends BaseSubscriber<T> {

@@ -1,16 +1,15 @@
 package dev.inlay.peer;
 
-import dev.inlay.peer.internal.ActorStatusException;
-import org.jspecify.annotations.Nullable;
-import dev.inlay.peer.internal.RuntimeActorCalls;
-import dev.inlay.identity.SpiffeId;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.identity.SpiffeId;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.ActorStatusException;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.Actor;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
@@ -22,6 +21,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -73,7 +73,8 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
         if (request != null) {
             Actor actor = envelope.getActor();
             respond(
-                    actors.invoke(actor.getActorType(), actor.getActorId(), request).flatMap(this::toMessage),
+                    actors.invoke(actor.getActorType(), actor.getActorId(), request)
+                            .flatMap(this::toMessage),
                     ServiceInvocationService::actorFailure,
                     caller);
         }

@@ -1,11 +1,11 @@
 package dev.inlay.peer;
 
-import dev.inlay.peer.internal.RuntimeActorCalls;
 import com.google.protobuf.ByteString;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.InternalInvokeResponse;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;

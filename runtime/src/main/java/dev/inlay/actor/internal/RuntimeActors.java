@@ -1,12 +1,12 @@
 package dev.inlay.actor.internal;
 
-import reactor.core.publisher.Flux;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.state.StoredValue;
 import java.util.List;
 import java.util.Map;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Calls and state of the actor types that are reserved for the runtime. Thread-safe. */

@@ -3,10 +3,11 @@ package dev.inlay.actor.internal;
 import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.AppIdentity;
-import reactor.core.publisher.Flux;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+
 /** The host of an actor type that is reserved for the runtime. A call from another instance has caller headers only if it is authenticated. */
 public interface RuntimeHost extends ActorHost {
 

@@ -1,9 +1,10 @@
 package dev.inlay.peer.internal;
 
-import reactor.core.publisher.Flux;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.peer.PeerAddress;
+import reactor.core.publisher.Flux;
+
 /** Calls methods of actors in other instances that have a stream of responses. Thread-safe and non-blocking. */
 public interface OutgoingActorStreams {
 

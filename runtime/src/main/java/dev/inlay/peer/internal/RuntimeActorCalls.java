@@ -1,12 +1,13 @@
 package dev.inlay.peer.internal;
 
-import dev.inlay.peer.ActorReminder;
 import dev.inlay.component.AppIdentity;
-import reactor.core.publisher.Flux;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import reactor.core.publisher.Mono;
+import dev.inlay.peer.ActorReminder;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 /** Receives the calls of other instances that only the runtime's own actors need. Thread-safe. */
 public interface RuntimeActorCalls {
 

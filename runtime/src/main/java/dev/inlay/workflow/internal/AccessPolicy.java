@@ -1,16 +1,17 @@
 package dev.inlay.workflow.internal;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.EnumSet;
 import dev.inlay.component.Fault;
-import java.util.List;
-import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import dev.inlay.component.ManifestFields;
 import dev.inlay.component.Resource;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** What one {@code WorkflowAccessPolicy} allows other applications. Immutable. */
 final class AccessPolicy {
 

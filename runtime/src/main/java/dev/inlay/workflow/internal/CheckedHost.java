@@ -3,17 +3,17 @@ package dev.inlay.workflow.internal;
 import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
-import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.actor.ActorTrigger;
+import dev.inlay.actor.internal.RuntimeHost;
 import dev.inlay.component.AppIdentity;
-import reactor.core.publisher.Flux;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
-import reactor.core.publisher.Mono;
-import org.jspecify.annotations.Nullable;
-import dev.inlay.actor.internal.RuntimeHost;
+import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Puts the access policies before the host of an actor type, and gives its refusals the codes that other instances expect. */
 record CheckedHost(ActorHost host, WorkflowAccess access) implements RuntimeHost {

@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.function.IntPredicate;
 import java.util.List;
+import java.util.function.IntPredicate;
+
 /**
  * A pattern with the syntax of Go's {@code path.Match}: {@code *}, {@code ?}, {@code [a-z]}, {@code [^a-z]} and the escape {@code \}. The
  * first two do not match a slash. Matching needs no backtracking. Immutable.

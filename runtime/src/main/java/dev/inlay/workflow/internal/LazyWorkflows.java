@@ -1,11 +1,11 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.component.Resource;
 import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockClients;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
+import dev.inlay.component.Resource;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

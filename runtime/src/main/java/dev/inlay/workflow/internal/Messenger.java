@@ -1,7 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import reactor.core.publisher.Flux;
-import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
@@ -15,12 +13,14 @@ import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 

@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.peer.PeerException;
+import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import io.grpc.Status;
@@ -21,9 +21,8 @@ final class PeerFailures {
                 switch (refused.refusal()) {
                     // daprd repeats a call after this code only.
                     case RETRY -> Status.Code.UNAVAILABLE;
-                    case INVALID -> WorkflowAccess.isDenial(error)
-                            ? Status.Code.PERMISSION_DENIED
-                            : Status.Code.INVALID_ARGUMENT;
+                    case INVALID ->
+                        WorkflowAccess.isDenial(error) ? Status.Code.PERMISSION_DENIED : Status.Code.INVALID_ARGUMENT;
                     case NOT_FOUND -> isRerun ? Status.Code.NOT_FOUND : null;
                     case EXISTS -> isRerun ? Status.Code.ALREADY_EXISTS : null;
                     default -> null;
@@ -43,7 +42,8 @@ final class PeerFailures {
                 text.contains(retry) ? Refusal.RETRY.exception(text.substring(0, text.indexOf(retry)), error) : error;
             case PERMISSION_DENIED ->
                 text.contains(WorkflowAccess.DENIED)
-                        ? new WorkflowException(Refusal.INVALID, text.substring(text.indexOf(WorkflowAccess.DENIED)), error)
+                        ? new WorkflowException(
+                                Refusal.INVALID, text.substring(text.indexOf(WorkflowAccess.DENIED)), error)
                         : error;
             case INVALID_ARGUMENT -> new WorkflowException(Refusal.INVALID, text, error);
             case NOT_FOUND -> new WorkflowException(Refusal.NOT_FOUND, text, error);

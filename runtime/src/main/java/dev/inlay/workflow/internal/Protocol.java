@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import java.util.Objects;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
@@ -11,6 +10,7 @@ import dev.inlay.message.MessageHeaders;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Refusal;
+import java.util.Objects;
 import reactor.core.publisher.Mono;
 
 /** The methods and headers of Dapr's actors for workflows, and Inlay's additions, which daprd ignores or refuses. */
@@ -69,7 +69,8 @@ final class Protocol {
     /** A response of a stream. daprd checks its type. */
     static InvokeResponse typedResponse(Message message) {
         JobData typed = data(message);
-        return new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(typed.value()).withType(typed.type()));
+        return new InvokeResponse(
+                200, MessageHeaders.empty(), MessageBody.of(typed.value()).withType(typed.type()));
     }
 
     static JobData data(Message message) {

@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.message.RandomIds;
 import dev.inlay.actor.ActorKey;
+import dev.inlay.message.RandomIds;
 import dev.inlay.protocol.internal.workflow.ActivityInvocation;
 import dev.inlay.protocol.internal.workflow.DurableTimer;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;

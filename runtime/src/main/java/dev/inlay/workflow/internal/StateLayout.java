@@ -1,7 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.workflow.internal.core.Events;
-import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
@@ -11,9 +9,11 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.RecentEvents;
+import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
 import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import java.util.ArrayList;

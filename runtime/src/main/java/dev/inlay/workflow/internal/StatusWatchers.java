@@ -1,15 +1,15 @@
 package dev.inlay.workflow.internal;
 
-import reactor.core.publisher.Mono;
-import dev.inlay.workflow.internal.core.Refusal;
-import reactor.core.publisher.Sinks;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.workflow.internal.core.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** Tells those who wait for a workflow of its commits in this instance. Thread-safe. */
 final class StatusWatchers {

@@ -2,28 +2,28 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.component.Fault;
+import dev.inlay.component.Resource;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
+import dev.inlay.workflow.internal.AccessPolicy.Operation;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.WorkflowException;
 import java.util.ArrayList;
 import java.util.Collection;
-import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
-import dev.inlay.workflow.internal.core.Events;
-import dev.inlay.component.Fault;
-import java.util.function.Function;
 import java.util.HashMap;
-import dev.inlay.protocol.internal.workflow.HistoryEvent;
-import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.message.InvokeRequest;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import dev.inlay.message.MessageHeaders;
 import reactor.core.publisher.Mono;
-import org.jspecify.annotations.Nullable;
-import dev.inlay.workflow.internal.core.Refusal;
-import dev.inlay.component.Resource;
-import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
-import dev.inlay.workflow.internal.core.WorkflowException;
-import dev.inlay.workflow.internal.AccessPolicy.Operation;
 
 /**
  * Enforces the {@code WorkflowAccessPolicy} resources of this application. Without any, every call is allowed. With one, a caller must be

@@ -1,13 +1,13 @@
 package dev.inlay.workflow.internal;
 
-import java.util.List;
-import dev.inlay.component.Resource;
-import dev.inlay.component.ResourceKind;
-import java.util.Set;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
 import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
+import dev.inlay.component.Resource;
+import dev.inlay.component.ResourceKind;
+import java.util.List;
+import java.util.Set;
 
 /** The building block for workflows. The engine is created at its first use, so other applications do not load it. */
 public final class WorkflowBlock implements BuildingBlock<WorkflowBlock.Manifests> {

@@ -54,7 +54,8 @@ public final class WorkflowEngine {
         Reminders reminders = new Reminders(context.scheduler(), types, settings.writesDaprReminders(), time);
         Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);
         this.access = new WorkflowAccess(context.app(), actor -> InstanceStore.peek(actor, actors));
-        this.activities = new LocalActivities(worker, messenger, hindrances, LimitedWorker.activitySlots(settings), time);
+        this.activities =
+                new LocalActivities(worker, messenger, hindrances, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, time);
         Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
         this.search = new WorkflowSearch(indexer);
@@ -128,7 +129,9 @@ public final class WorkflowEngine {
     }
 
     private Disposable register(String type, ActorHost host) {
-        return registry.register(List.of(new ActorType(type, IDLE_TIMEOUT, ActorType.DEFAULT_DRAIN_TIMEOUT, 0)), new CheckedHost(host, access));
+        return registry.register(
+                List.of(new ActorType(type, IDLE_TIMEOUT, ActorType.DEFAULT_DRAIN_TIMEOUT, 0)),
+                new CheckedHost(host, access));
     }
 
     /** Begins no more activities, and completes when the results of those that run are stored. */

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import reactor.core.publisher.Flux;
 import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
@@ -26,6 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Translates calls and reminders of Dapr's actor type for workflows into letters. Thread-safe. */

@@ -136,8 +136,10 @@ public final class Workflows {
     }
 
     private Mono<Void> deliver(String instanceId, UnaryOperator<HistoryEvent.Builder> content) {
-        return observer.operation(WorkflowObserver.ADD_EVENT, Mono.defer(() -> patiently(messenger.deliver(
-                "", instanceId, Arrival.of(content.apply(newEvent()).build())))));
+        return observer.operation(
+                WorkflowObserver.ADD_EVENT,
+                Mono.defer(() -> patiently(messenger.deliver(
+                        "", instanceId, Arrival.of(content.apply(newEvent()).build())))));
     }
 
     /** A workflow recognizes a repetition by its timestamp, so each event has its own. */
@@ -166,8 +168,8 @@ public final class Workflows {
                 .doOnSubscribe(subscription -> attempts.incrementAndGet())
                 // The reply to an earlier attempt may have been lost.
                 .onErrorComplete(error -> attempts.get() > 1 && Refusal.of(error) == Refusal.NOT_FOUND);
-        return observer.operation(
-                WorkflowObserver.PURGE, ended.then(children).flatMap(count -> patiently(own).thenReturn(count + 1)));
+        return observer.operation(WorkflowObserver.PURGE, ended.then(children).flatMap(count -> patiently(own)
+                .thenReturn(count + 1)));
     }
 
     Mono<Integer> purgeChildren(String instanceId, boolean force) {
@@ -262,10 +264,8 @@ public final class Workflows {
     }
 
     private Flux<WorkflowMetadata> polled(Mono<WorkflowMetadata> poll) {
-        return poll.onErrorComplete(Messenger::isTransient)
-                .repeatWhen(polls -> polls.index()
-                        .concatMap(done ->
-                                Mono.delay(POLL.after((int) Math.min(done.getT1() + 1, 100)), time.scheduler())));
+        return poll.onErrorComplete(Messenger::isTransient).repeatWhen(polls -> polls.index()
+                .concatMap(done -> Mono.delay(POLL.after((int) Math.min(done.getT1() + 1, 100)), time.scheduler())));
     }
 
     private <T> Mono<T> patiently(Mono<T> call) {

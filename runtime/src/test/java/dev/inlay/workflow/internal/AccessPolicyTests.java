@@ -1,43 +1,42 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.peer.ActorReminder;
-import dev.inlay.peer.internal.ActorStatusException;
-import dev.inlay.component.AppIdentity;
-import dev.inlay.peer.CallerHeaders;
-import dev.inlay.peer.IncomingActorCalls;
-import dev.inlay.message.InvokeRequest;
-import dev.inlay.message.InvokeResponse;
-import java.util.List;
-import java.util.Map;
-import dev.inlay.message.MessageBody;
-import dev.inlay.message.MessageHeaders;
-import reactor.core.publisher.Mono;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.inlay.component.Resource;
-import dev.inlay.component.ResourceKind;
-import dev.inlay.component.ResourceSource;
-import dev.inlay.peer.internal.RuntimeActorCalls;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
-import io.grpc.Status;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.Resource;
+import dev.inlay.component.ResourceKind;
+import dev.inlay.component.ResourceSource;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.peer.ActorReminder;
+import dev.inlay.peer.CallerHeaders;
+import dev.inlay.peer.IncomingActorCalls;
+import dev.inlay.peer.internal.ActorStatusException;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
+import io.grpc.Status;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
 
 /** What the host of a workflow does with the calls of other applications. */
 class AccessPolicyTests {
 
     private static final AppIdentity SHOP = new AppIdentity("shop", "");
-    private static final HistoryEvent RAISED = HistoryEvent.newBuilder()
-            .setEventRaised(Lab.event("go", "now"))
-            .build();
+    private static final HistoryEvent RAISED =
+            HistoryEvent.newBuilder().setEventRaised(Lab.event("go", "now")).build();
 
     private final Lab lab = new Lab(1, 1, Lab.settings(false));
     private final LabInstance host = lab.instances.get(0);
@@ -78,9 +77,9 @@ class AccessPolicyTests {
         assertThatThrownBy(call)
                 .cause()
                 .cause()
-                .isInstanceOfSatisfying(ActorStatusException.class, denial -> assertThat(
-                                denial.status().getCode())
-                        .isEqualTo(Status.Code.PERMISSION_DENIED))
+                .isInstanceOfSatisfying(
+                        ActorStatusException.class,
+                        denial -> assertThat(denial.status().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED))
                 .hasMessageStartingWith("access denied by workflow access policy: " + reason);
     }
 
@@ -104,7 +103,8 @@ class AccessPolicyTests {
 
         assertThat(lab.output("a")).isEqualTo("now");
         assertDenied(() -> call(SHOP, "a", Protocol.PURGE, Empty.getDefaultInstance()), "app 'shop' operation 'purge'");
-        assertDenied(() -> call(SHOP, "a", Protocol.PURGE_TREE, Empty.getDefaultInstance()), "app 'shop' cannot invoke");
+        assertDenied(
+                () -> call(SHOP, "a", Protocol.PURGE_TREE, Empty.getDefaultInstance()), "app 'shop' cannot invoke");
     }
 
     @Test

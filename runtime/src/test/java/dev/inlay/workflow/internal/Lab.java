@@ -1,7 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.peer.internal.OutgoingActorStreams;
-import dev.inlay.peer.internal.RuntimeActorCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
@@ -12,6 +10,8 @@ import dev.inlay.peer.ActorReminder;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
+import dev.inlay.peer.internal.OutgoingActorStreams;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;

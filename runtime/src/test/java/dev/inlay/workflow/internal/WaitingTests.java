@@ -1,18 +1,18 @@
 package dev.inlay.workflow.internal;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import dev.inlay.message.InvokeRequest;
-import java.util.List;
-import dev.inlay.message.MessageBody;
-import dev.inlay.message.MessageHeaders;
-import dev.inlay.actor.RawActorClient;
-import dev.inlay.peer.internal.RuntimeActorCalls;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.actor.RawActorClient;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 
 /** Waiting for a workflow in another instance. */
 class WaitingTests {
@@ -55,7 +55,12 @@ class WaitingTests {
         List<CompletableFuture<WorkflowMetadata>> ends = awaitEverywhere();
         lab.pass(Duration.ofSeconds(160));
 
-        assertThat(lab.instances.get(owner()).client(RawActorClient.class).status().activeActors().values())
+        assertThat(lab.instances
+                        .get(owner())
+                        .client(RawActorClient.class)
+                        .status()
+                        .activeActors()
+                        .values())
                 .allMatch(count -> count == 0);
         assertEndIsSeenPromptly(ends);
     }

@@ -1,30 +1,5 @@
 package dev.inlay.formats;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import dev.inlay.app.AppHealth;
-import java.util.ArrayDeque;
-import org.junit.jupiter.api.BeforeAll;
-import dev.inlay.testkit.daprd.ControlPlaneProgram;
-import java.util.Deque;
-import java.time.Duration;
-import java.nio.file.Files;
-import dev.inlay.testkit.process.FreePorts;
-import java.io.IOException;
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
-import io.grpc.InsecureChannelCredentials;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import java.util.List;
-import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
-import java.nio.file.Path;
-import dev.inlay.grpc.ReactiveCalls;
-import dev.inlay.workflow.internal.core.Refusal;
-import dev.inlay.RuntimeOptions;
-import dev.inlay.peer.ServiceAddresses;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +8,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.StringValue;
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.app.AppHealth;
+import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.protocol.internal.workflow.GetInstanceRequest;
 import dev.inlay.protocol.internal.workflow.GetInstanceResponse;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesRequest;
@@ -40,9 +21,28 @@ import dev.inlay.protocol.internal.workflow.RaiseEventRequest;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
 import dev.inlay.protocol.internal.workflow.WorkflowState;
+import dev.inlay.testkit.daprd.ControlPlaneProgram;
 import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.core.Refusal;
 import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Workflows pass between daprd and Inlay, which share a store and Inlay's control plane. Requires the environment variable {@code
@@ -50,7 +50,8 @@ import io.grpc.Status;
  */
 class DaprdWorkflowTests {
 
-    private static final Path PROGRAMS = Path.of("../../control-plane/target/bin").toAbsolutePath();
+    private static final Path PROGRAMS =
+            Path.of("../../control-plane/target/bin").toAbsolutePath();
 
     private static final Deque<AutoCloseable> CONTROL_PLANE = new ArrayDeque<>();
     private static String placement = "";
@@ -210,8 +211,7 @@ class DaprdWorkflowTests {
                   - {name: connectionString, value: '%s'}
                   - {name: busyTimeout, value: 20s}
                   - {name: actorStateStore, value: 'true'}
-                """
-                .formatted(folder.resolve(appId + ".db"));
+                """.formatted(folder.resolve(appId + ".db"));
     }
 
     private WorkflowCalls inlay(String appId, SampleWorker worker) throws IOException {

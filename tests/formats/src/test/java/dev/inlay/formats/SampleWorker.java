@@ -1,23 +1,8 @@
 package dev.inlay.formats;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.Deque;
-import reactor.core.Disposable;
-import java.time.Duration;
-import dev.inlay.workflow.internal.core.Events;
-import java.util.function.Function;
-import dev.inlay.InlayRuntime;
-import java.time.Instant;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import dev.inlay.grpc.ReactiveCalls;
-import dev.inlay.workflow.internal.WorkerStreams;
 import com.google.protobuf.StringValue;
+import dev.inlay.InlayRuntime;
+import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
@@ -30,7 +15,22 @@ import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.WorkerStreams;
+import dev.inlay.workflow.internal.core.Events;
 import io.grpc.Channel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import reactor.core.Disposable;
 
 /**
  * A worker for Inlay and daprd, with the code of the workflows in the fixtures. An activity returns its name, its input and the name of the
@@ -203,7 +203,9 @@ record SampleWorker(String name, String otherApp, String unanswered) {
             return result.getTaskCompleted().getResult().getValue()
                     + result.getChildWorkflowInstanceCompleted().getResult().getValue()
                     + result.getTaskFailed().getFailureDetails().getErrorType()
-                    + result.getChildWorkflowInstanceFailed().getFailureDetails().getErrorType();
+                    + result.getChildWorkflowInstanceFailed()
+                            .getFailureDetails()
+                            .getErrorType();
         }
 
         String event() {

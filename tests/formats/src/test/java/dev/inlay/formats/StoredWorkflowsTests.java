@@ -1,23 +1,24 @@
 package dev.inlay.formats;
 
-import dev.inlay.app.AppHealth;
-import dev.inlay.InlayRuntime;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.InlayRuntime;
+import dev.inlay.app.AppHealth;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The workflows of {@link SampleWorker} that daprd and Inlay have left in a store open and continue. */
 class StoredWorkflowsTests {
 
     @Test
     void whatDaprdHasStoredContinues(@TempDir Path folder) throws Exception {
-        try (LoadedStore store = new LoadedStore("after-cedbf669/workflows-daprd.sql", folder, "2027-01-01T00:00:00Z")) {
+        try (LoadedStore store =
+                new LoadedStore("after-cedbf669/workflows-daprd.sql", folder, "2027-01-01T00:00:00Z")) {
             WorkflowCalls calls = open(store, "daprd");
 
             // The reminder that would wake it was in daprd's scheduler.
@@ -43,7 +44,8 @@ class StoredWorkflowsTests {
         runtime.startInbound(AppHealth.alwaysHealthy()).block(LIMIT);
         WorkflowCalls calls = new WorkflowCalls(runtime);
         WorkflowMetadata order = requireNonNull(calls.client().status("order").block(LIMIT));
-        WorkflowMetadata child = requireNonNull(calls.client().status("order-child").block(LIMIT));
+        WorkflowMetadata child =
+                requireNonNull(calls.client().status("order-child").block(LIMIT));
         assertThat(order.getName()).isEqualTo("Order");
         assertThat(order.getRuntimeStatus()).isEqualTo(OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING);
         assertThat(order.getInput().getValue()).isEqualTo("tea");

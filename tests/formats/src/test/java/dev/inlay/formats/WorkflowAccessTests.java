@@ -1,33 +1,34 @@
 package dev.inlay.formats;
 
-import dev.inlay.component.redis.RedisStateStoreFactory;
-import org.junit.jupiter.api.AfterEach;
-import dev.inlay.app.AppHealth;
-import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.inlay.cluster.ClusterSettings;
-import dev.inlay.component.ComponentManifest;
-import java.util.Deque;
-import java.time.Duration;
-import dev.inlay.testkit.redis.EmbeddedRedis;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import dev.inlay.InlayRuntime;
-import dev.inlay.InlayRuntimes;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import dev.inlay.component.redis.RedisClusterStoreFactory;
-import dev.inlay.component.reload.ReloadListener;
-import dev.inlay.component.reload.ResourceChange;
-import dev.inlay.component.ResourceSource;
-import dev.inlay.RuntimeOptions;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.InlayRuntimes;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.app.AppHealth;
+import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.component.ComponentManifest;
+import dev.inlay.component.ResourceSource;
+import dev.inlay.component.redis.RedisClusterStoreFactory;
+import dev.inlay.component.redis.RedisStateStoreFactory;
+import dev.inlay.component.reload.ReloadListener;
+import dev.inlay.component.reload.ResourceChange;
+import dev.inlay.testkit.redis.EmbeddedRedis;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Two applications of a cluster call each other's workflows, with the identities of their certificates. */
 class WorkflowAccessTests {
@@ -80,15 +81,12 @@ class WorkflowAccessTests {
     }
 
     private void policy(String appId, String rules) throws IOException {
-        Files.writeString(
-                Files.createDirectories(folder.resolve(appId)).resolve("policy.yaml"),
-                """
+        Files.writeString(Files.createDirectories(folder.resolve(appId)).resolve("policy.yaml"), """
                 apiVersion: dapr.io/v1alpha1
                 kind: WorkflowAccessPolicy
                 metadata: {name: policy}
                 spec: {rules: %s}
-                """
-                        .formatted(rules));
+                """.formatted(rules));
     }
 
     private WorkflowCalls member(String appId, EmbeddedRedis redis) throws IOException {
@@ -98,8 +96,7 @@ class WorkflowAccessTests {
                         .withResourcesPaths(List.of(Files.createDirectories(folder.resolve(appId)))))
                 .factories(List.of(new RedisStateStoreFactory(), new RedisClusterStoreFactory()))
                 .component(inRedis(redis, "state.redis", Map.of("actorStateStore", "true")))
-                .cluster(new ClusterSettings(
-                        inRedis(redis, "cluster.redis", Map.of()), LIMIT, null))
+                .cluster(new ClusterSettings(inRedis(redis, "cluster.redis", Map.of()), LIMIT, null))
                 .hotReload(new NoRestart(), Duration.ofMillis(50))
                 .build();
         started.push(() -> runtime.stop().block(LIMIT));

@@ -1,16 +1,16 @@
 package dev.inlay.formats;
 
-import dev.inlay.InlayRuntime;
-import dev.inlay.workflow.internal.LazyWorkflows;
-import java.util.function.Predicate;
-import dev.inlay.workflow.internal.Workflows;
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.StringValue;
+import dev.inlay.InlayRuntime;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.Workflows;
+import java.util.function.Predicate;
 
 /** Blocking calls of the workflows of a runtime. */
 record WorkflowCalls(Workflows client) {

@@ -24,7 +24,7 @@ final class GetWorkflow extends Subcommand {
     Action prepare() throws UsageException {
         String checked = Arguments.segment("ID", id);
         return client -> {
-            Workflow workflow = client.get(checked);
+            Workflow workflow = client.explain(checked);
             if (format.isTable()) {
                 describe(workflow);
             } else if (format == Format.JSON) {
@@ -46,6 +46,7 @@ final class GetWorkflow extends Subcommand {
         line("Version", json.text("version"));
         line("Status", workflow.status());
         line("Stall", workflow.stall());
+        line("Stuck", json.has("stall") ? "" : json.text("stuck"));
         line("What to do", cure(json.object("stall").text("reason")));
         line("Failure", Cells.labelled(failure.text("errorType"), failure.text("errorMessage")));
         line("Created", Cells.time(workflow.created()));

@@ -78,6 +78,11 @@ final class WorkflowClient {
         return find(id).orElseThrow(() -> notFound(id));
     }
 
+    /** Also has the field {@code stuck} if the runtime knows why the workflow cannot go on. */
+    Workflow explain(String id) throws FailedRequestException {
+        return new Workflow(read(INSTANCES + "/" + encode(id) + "?explain=true").orElseThrow(() -> notFound(id)));
+    }
+
     /** Has {@code instanceId}, {@code name} and {@code events}. */
     JsonObject history(String id) throws FailedRequestException {
         return read(INSTANCES + "/" + encode(id) + "/history").orElseThrow(() -> notFound(id));

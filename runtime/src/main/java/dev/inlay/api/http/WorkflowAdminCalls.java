@@ -7,6 +7,7 @@ import dev.inlay.error.WorkflowError;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.WorkflowEngine;
 import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Refusal;
 import java.util.Objects;
@@ -19,22 +20,21 @@ final class WorkflowAdminCalls {
 
     static Mono<InvokeResponse> answer(ApiBackend backend, Call call) {
         return RequestBodies.bytes(call.request(), CommonError.BODY_READ)
-                .flatMap(body ->
-                        answer(backend.client(LazyWorkflows.class).engine().client(), call, body))
+                .flatMap(body -> answer(backend.client(LazyWorkflows.class).engine(), call, body))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .onErrorMap(error -> Refusal.of(error) != null, error -> refused(call.route().name(), error));
     }
 
     /** Empty if there is no such workflow. */
-    private static Mono<InvokeResponse> answer(Workflows workflows, Call call, byte[] body) {
+    private static Mono<InvokeResponse> answer(WorkflowEngine engine, Call call, byte[] body) {
+        Workflows workflows = engine.client();
         String route = call.route().name();
         if (route.equals(WorkflowAdminEndpoints.START)) {
             return workflows.start(WorkflowAdminRequests.start(body)).map(WorkflowAdminResponses::started);
         }
         String id = call.parameter("instanceId");
         return switch (route) {
-            case WorkflowAdminEndpoints.GET ->
-                workflows.status(id).zipWith(workflows.history(id), WorkflowAdminResponses::status);
+            case WorkflowAdminEndpoints.GET -> describe(engine, id, "true".equals(call.query("explain")));
             case WorkflowAdminEndpoints.HISTORY ->
                 workflows.status(id).zipWith(workflows.history(id), WorkflowAdminResponses::history);
             case WorkflowAdminEndpoints.SUSPEND ->
@@ -58,6 +58,16 @@ final class WorkflowAdminCalls {
                 workflows.rerun(WorkflowAdminRequests.rerun(id, body)).map(WorkflowAdminResponses::started);
             default -> throw new IllegalArgumentException("no such route: " + route);
         };
+    }
+
+    /** @param isExplaining whether to ask the host of the workflow why it is stuck, which can take a second */
+    private static Mono<InvokeResponse> describe(WorkflowEngine engine, String id, boolean isExplaining) {
+        return engine.client().status(id).flatMap(status -> {
+            Mono<String> stuck = isExplaining ? engine.hindranceOf(status).defaultIfEmpty("") : Mono.just("");
+            return engine.client()
+                    .history(id)
+                    .zipWith(stuck, (events, reason) -> WorkflowAdminResponses.status(status, events, reason));
+        });
     }
 
     /** Does not wait for the opposite status, which a workflow that is pending or stalled may not get for days. */

@@ -29,7 +29,7 @@ final class WorkflowAdminResponses {
     }
 
     /** Has the fields of a result of a search, and more. Tags and the reason of a stall are only in the events. */
-    static InvokeResponse status(WorkflowMetadata status, List<HistoryEvent> events) {
+    static InvokeResponse status(WorkflowMetadata status, List<HistoryEvent> events, String stuck) {
         return object(json -> {
             json.writeStringField("instanceId", status.getInstanceId());
             json.writeStringField("name", status.getName());
@@ -48,6 +48,7 @@ final class WorkflowAdminResponses {
                 json.writeFieldName("failure");
                 Json.writeDocument(json, utf8(PRINTER.print(status.getFailureDetails())));
             }
+            writeIfSet(json, "stuck", stuck);
             writeTags(json, events);
             if (!events.isEmpty() && events.get(events.size() - 1).hasExecutionStalled()) {
                 writeStall(json, events.get(events.size() - 1).getExecutionStalled());

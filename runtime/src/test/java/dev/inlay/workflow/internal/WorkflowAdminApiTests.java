@@ -190,7 +190,7 @@ class WorkflowAdminApiTests {
         post("", "{'name':'Wait','instanceId':'stalled'}");
         await("stalled", "STALLED");
 
-        assertThat(get("/stalled")).contains("'stall':{'reason':'VERSION_NOT_AVAILABLE','description':'Version not");
+        assertThat(get("/stalled?explain=true")).contains("'stall':{'reason':'VERSION_NOT_AVAILABLE','description':'Version not");
     }
 
     @ParameterizedTest

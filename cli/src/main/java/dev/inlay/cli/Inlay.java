@@ -67,7 +67,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Inlay implements Runnable {
 
     /** Dapr's short names, which the help does not list. */
-    private static final Map<String, String> ALIASES = Map.of("sched", "scheduler", "work", "workflow", "wf", "workflow");
+    private static final Map<String, String> ALIASES =
+            Map.of("sched", "scheduler", "work", "workflow", "wf", "workflow");
 
     private final Terminal terminal;
     private final Map<String, String> environment;

@@ -55,7 +55,8 @@ public final class ApiTunnel {
         } else if (appId == null && appIds.size() > 1) {
             throw new CommandFailedException("Several applications are in the namespace " + namespace + expected);
         } else if (appId != null && !appIds.contains(appId)) {
-            throw new CommandFailedException("No application " + appId + " is in the namespace " + namespace + expected);
+            throw new CommandFailedException(
+                    "No application " + appId + " is in the namespace " + namespace + expected);
         }
         String wanted = appId == null ? appIds.get(0) : appId;
         return pods.stream()

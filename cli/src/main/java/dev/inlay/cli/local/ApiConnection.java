@@ -79,8 +79,9 @@ public final class ApiConnection {
             try {
                 return UnixSocketClient.send(socket, request, body);
             } catch (IOException e) {
-                throw new FailedRequestException("the socket " + socket + " does not answer: " + e.getMessage()
-                        + " (expected: a running application, and the same folder as in inlay run --unix-domain-socket)");
+                throw new FailedRequestException(
+                        "the socket " + socket + " does not answer: " + e.getMessage()
+                                + " (expected: a running application, and the same folder as in inlay run --unix-domain-socket)");
             }
         });
     }

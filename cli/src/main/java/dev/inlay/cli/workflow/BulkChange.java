@@ -63,8 +63,9 @@ final class BulkChange {
     private Outcome attempt(String id) {
         String subject = "Workflow '" + id + "' ";
         try {
-            Optional<Workflow> current =
-                    query == null ? Optional.of(client.get(id)) : client.find(id).filter(query::matches);
+            Optional<Workflow> current = query == null
+                    ? Optional.of(client.get(id))
+                    : client.find(id).filter(query::matches);
             if (current.isEmpty()) {
                 return new Outcome(Kind.SKIPPED, subject + "no longer matches");
             }

@@ -71,7 +71,8 @@ abstract class ChangeCommand extends Subcommand {
             int exitCode = new BulkChange(terminal(), client, change, query, isDryRun)
                     .apply(found.workflows().stream().map(Workflow::id).toList());
             if (!found.nextPageToken().isEmpty()) {
-                terminal().warning("More than the limit of " + query.limit() + " match. Repeat the command for the rest");
+                terminal()
+                        .warning("More than the limit of " + query.limit() + " match. Repeat the command for the rest");
             }
             return exitCode;
         };

@@ -30,9 +30,9 @@ final class GetWorkflow extends Subcommand {
             } else if (format == Format.JSON) {
                 terminal().out().println(Json.write(workflow.json().fields()));
             } else {
-                workflow.json().fields().forEach((key, value) -> terminal()
-                        .out()
-                        .println(key + ": " + Json.write(value)));
+                workflow.json()
+                        .fields()
+                        .forEach((key, value) -> terminal().out().println(key + ": " + Json.write(value)));
             }
             return 0;
         };
@@ -60,7 +60,8 @@ final class GetWorkflow extends Subcommand {
 
     private static String cure(String reason) {
         return switch (reason) {
-            case "PATCH_MISMATCH" -> "Deploy code that has the patches of this history, in their order; or terminate it";
+            case "PATCH_MISMATCH" ->
+                "Deploy code that has the patches of this history, in their order; or terminate it";
             case "VERSION_NOT_AVAILABLE" -> "Deploy a worker that has this workflow in this version; or terminate it";
             case "PAYLOAD_SIZE_EXCEEDED" -> "Raise --max-body-size (starter: inlay.max-body-size); or terminate it";
             default -> "";

@@ -60,7 +60,9 @@ final class HistoryRows {
                             ? "Age:" + Cells.elapsed(time, now)
                             : Cells.elapsed(events.get(i - 1).time("timestamp"), time));
             row.put("status", status(type, content));
-            row.put("details", details(type, content, Cells.elapsed(events.get(0).time("timestamp"), time)));
+            row.put(
+                    "details",
+                    details(type, content, Cells.elapsed(events.get(0).time("timestamp"), time)));
             row.put("router", router(event.object("router")));
             row.put(
                     "executionId",

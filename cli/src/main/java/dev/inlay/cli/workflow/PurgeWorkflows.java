@@ -50,11 +50,13 @@ final class PurgeWorkflows extends ChangeCommand {
                 throw new UsageException("--all-filter-status needs --all-older-than (or use --filter-status)");
             }
             return query;
-        } else if (query.createdBefore() != null || (status != null && !query.statuses().isEmpty())) {
+        } else if (query.createdBefore() != null
+                || (status != null && !query.statuses().isEmpty())) {
             throw new UsageException("A filter is given under two names (expected: --all-older-than or"
                     + " --filter-min-age, and --all-filter-status or --filter-status)");
         }
-        Query older = query.withCreatedBefore(Arguments.past("--all-older-than", olderThan, terminal().clock()));
+        Query older = query.withCreatedBefore(
+                Arguments.past("--all-older-than", olderThan, terminal().clock()));
         return status == null ? older : older.withStatuses(Set.of(status));
     }
 }

@@ -47,7 +47,9 @@ final class RunWorkflow extends Subcommand {
             request.put("input", Arguments.payload("--input", input));
         }
         if (startTime != null) {
-            request.put("startTime", Arguments.future("--start-time", startTime, terminal().clock()));
+            request.put(
+                    "startTime",
+                    Arguments.future("--start-time", startTime, terminal().clock()));
         }
         if (!tags.isEmpty()) {
             request.put("tags", Arguments.tags("--tag", tags));

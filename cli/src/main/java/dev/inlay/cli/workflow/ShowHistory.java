@@ -33,7 +33,9 @@ final class ShowHistory extends Subcommand {
                 terminal().out().println("The workflow '" + id + "' has not begun, so it has no events");
             } else {
                 format.print(
-                        terminal(), format == Format.SHORT ? HistoryRows.SHORT_COLUMNS : HistoryRows.WIDE_COLUMNS, rows);
+                        terminal(),
+                        format == Format.SHORT ? HistoryRows.SHORT_COLUMNS : HistoryRows.WIDE_COLUMNS,
+                        rows);
             }
             return 0;
         };

@@ -151,7 +151,8 @@ final class WorkflowClient {
         }
         String message = Cells.printable(
                 code.isEmpty()
-                        ? "status " + status + ": " + Cells.shortened(response.body().strip())
+                        ? "status " + status + ": "
+                                + Cells.shortened(response.body().strip())
                         : code + ": " + error.text("message"));
         throw status < 500 ? new RefusedException(message) : new FailedRequestException(message);
     }

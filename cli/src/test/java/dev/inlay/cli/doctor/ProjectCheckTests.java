@@ -148,7 +148,8 @@ class ProjectCheckTests {
                     charset);
             Files.writeString(folder.resolve("app.cs"), "\uFEFFusing Dapr.AI;\r\n", charset);
 
-            assertThat(findings()).contains("ERROR orders of dapr.yaml does not run: its folder uses the conversation API");
+            assertThat(findings())
+                    .contains("ERROR orders of dapr.yaml does not run: its folder uses the conversation API");
         }
     }
 

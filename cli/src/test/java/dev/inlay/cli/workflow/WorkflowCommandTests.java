@@ -69,7 +69,15 @@ class WorkflowCommandTests {
         RunRegistry.in(directory)
                 .write(run.withApps(Stream.of(appIds)
                         .map(id -> new RegisteredApp(
-                                id, run.pid(), ports, "", List.of(), "", run.started(), null, RegisteredApp.Manifests.NONE))
+                                id,
+                                run.pid(),
+                                ports,
+                                "",
+                                List.of(),
+                                "",
+                                run.started(),
+                                null,
+                                RegisteredApp.Manifests.NONE))
                         .toList()));
     }
 
@@ -89,7 +97,10 @@ class WorkflowCommandTests {
 
     private CommandLineCase script(String name) {
         CommandLineCase aCase = CommandLineCase.read(FOLDER, name, text -> text);
-        aCase.optional("api").lines().map(line -> line.split(" => ", 2)).forEach(pair -> responses.put(pair[0], pair[1]));
+        aCase.optional("api")
+                .lines()
+                .map(line -> line.split(" => ", 2))
+                .forEach(pair -> responses.put(pair[0], pair[1]));
         return aCase;
     }
 
@@ -139,7 +150,8 @@ class WorkflowCommandTests {
     @Test
     void aBulkOperationStopsWhenTheRuntimeKeepsFailing() {
         Result result = inlay(Stream.concat(
-                        Stream.of("workflow", "terminate"), IntStream.range(0, 100).mapToObj(i -> "w" + i))
+                        Stream.of("workflow", "terminate"),
+                        IntStream.range(0, 100).mapToObj(i -> "w" + i))
                 .toArray(String[]::new));
 
         assertThat(result.exitCode()).isOne();

@@ -22,7 +22,9 @@ final class WorkflowAdminCalls {
         return RequestBodies.bytes(call.request(), CommonError.BODY_READ)
                 .flatMap(body -> answer(backend.client(LazyWorkflows.class).engine(), call, body))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
-                .onErrorMap(error -> Refusal.of(error) != null, error -> refused(call.route().name(), error));
+                .onErrorMap(
+                        error -> Refusal.of(error) != null,
+                        error -> refused(call.route().name(), error));
     }
 
     /** Empty if there is no such workflow. */

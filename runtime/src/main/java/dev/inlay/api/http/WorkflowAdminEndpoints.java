@@ -22,6 +22,7 @@ final class WorkflowAdminEndpoints implements HttpBlock, Endpoint {
 
     /** Below {@code workflows}, so that the API rules for workflows apply. */
     private static final String ALL = "v1.0-alpha1/workflows/inlay/instances";
+
     private static final String ONE = ALL + "/{instanceId}";
 
     private final ApiBackend backend;

@@ -161,7 +161,9 @@ class WorkflowAdminApiTests {
         post("", "{'name':'Wait','instanceId':'open'}");
         await("open", "RUNNING");
 
-        assertThat(post("", "{'name':'Wait','instanceId':'open'}")).startsWith("409").contains("already exists");
+        assertThat(post("", "{'name':'Wait','instanceId':'open'}"))
+                .startsWith("409")
+                .contains("already exists");
         assertThat(post("/open/suspend", "{'reason':'audit'}")).isEqualTo("204 ");
         assertThat(get("/open")).contains("'SUSPENDED'");
         assertThat(get("/open/history")).contains("'executionSuspended':{'input':'audit'}");
@@ -172,7 +174,8 @@ class WorkflowAdminApiTests {
         assertThat(get("/open")).contains("'TERMINATED'", "'output':'0'");
         assertThat(post("/open/purge", "")).isEqualTo("200 {'purged':1}");
         assertThat(List.of(get("/open"), get("/open/history"), post("/open/terminate", "")))
-                .allSatisfy(response -> assertThat(response).startsWith("404 {'errorCode':'ERR_INSTANCE_ID_NOT_FOUND'"));
+                .allSatisfy(
+                        response -> assertThat(response).startsWith("404 {'errorCode':'ERR_INSTANCE_ID_NOT_FOUND'"));
     }
 
     @Test
@@ -190,7 +193,8 @@ class WorkflowAdminApiTests {
         post("", "{'name':'Wait','instanceId':'stalled'}");
         await("stalled", "STALLED");
 
-        assertThat(get("/stalled?explain=true")).contains("'stall':{'reason':'VERSION_NOT_AVAILABLE','description':'Version not");
+        assertThat(get("/stalled?explain=true"))
+                .contains("'stall':{'reason':'VERSION_NOT_AVAILABLE','description':'Version not");
     }
 
     @ParameterizedTest

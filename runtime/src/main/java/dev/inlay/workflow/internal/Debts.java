@@ -133,7 +133,8 @@ final class Debts {
         }
         open.put(obligation.subject(), debt);
         guarded += obligation.needsGuard() ? 1 : 0;
-        Mono<Void> attempt = Mono.defer(() -> effects.fulfil(obligation, call -> calls.run(0, watched(obligation, call))))
+        Mono<Void> attempt = Mono.defer(
+                        () -> effects.fulfil(obligation, call -> calls.run(0, watched(obligation, call))))
                 .flatMap(result -> ownMailbox.apply(new Arrival(
                         result, obligation.run().generation(), obligation.run().executionId())));
         Mono<Void> work = isInherited
@@ -166,14 +167,16 @@ final class Debts {
     Mono<List<HistoryEvent>> fulfilAhead(List<Obligation> obligations) {
         return Flux.fromIterable(obligations)
                 .flatMap(
-                        each -> retried(Mono.defer(() -> effects.fulfil(each, call -> watched(each, call))), each, () -> true),
+                        each -> retried(
+                                Mono.defer(() -> effects.fulfil(each, call -> watched(each, call))), each, () -> true),
                         MAX_CALLS)
                 .collectList();
     }
 
     /** A call can also wait without failing, as for a host of its actor. */
     private Mono<Void> watched(Obligation obligation, Mono<Void> call) {
-        return Overdue.watch(call, SLOW_CALL, time, () -> report(obligation, new TimeoutException("there is no answer")));
+        return Overdue.watch(
+                call, SLOW_CALL, time, () -> report(obligation, new TimeoutException("there is no answer")));
     }
 
     private <T> Mono<T> retried(Mono<T> work, Obligation obligation, BooleanSupplier isWanted) {

@@ -59,7 +59,11 @@ final class Hindrances {
                 || failure instanceof JobSchedulerException
                 || failure instanceof WorkflowException;
         // The stack trace is for a fault of the engine.
-        LOG.debug("The workflow '{}' is deactivated: {}", instanceId, ErrorMessages.of(failure), isExpected ? null : failure);
+        LOG.debug(
+                "The workflow '{}' is deactivated: {}",
+                instanceId,
+                ErrorMessages.of(failure),
+                isExpected ? null : failure);
         report(instanceId, Hindrance.STORE, "it cannot be read or saved: " + ErrorMessages.of(failure));
     }
 

@@ -60,8 +60,9 @@ final class LimitedWorker implements Worker {
         this.activities = new Limits("activities", maxActivities(settings), global.activitiesByName(), time);
         if (!global.equals(GlobalLimits.NONE)) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn("The Configuration's global and per-name concurrency limits of workflows apply to each instance,"
-                            + " not to all instances together as in Dapr (cure: divide them by the number of instances)");
+                    .warn(
+                            "The Configuration's global and per-name concurrency limits of workflows apply to each instance,"
+                                    + " not to all instances together as in Dapr (cure: divide them by the number of instances)");
         }
     }
 
@@ -92,7 +93,10 @@ final class LimitedWorker implements Worker {
     @Override
     public Mono<ActivityResponse> run(Activity activity) {
         return activities
-                .run(activity.task().getTaskScheduled().getName(), activity.task().getSerializedSize(), worker.run(activity))
+                .run(
+                        activity.task().getTaskScheduled().getName(),
+                        activity.task().getSerializedSize(),
+                        worker.run(activity))
                 .map(this::checkSize);
     }
 
@@ -105,7 +109,8 @@ final class LimitedWorker implements Worker {
                         .clearResult()
                         .setFailureDetails(Events.failure(
                                 "PayloadTooLarge",
-                                "the result of the activity has " + size + " bytes, and does not fit the max body size of "
+                                "the result of the activity has " + size
+                                        + " bytes, and does not fit the max body size of "
                                         + maxBodySize + " bytes (cure: store it elsewhere and return its key; increase"
                                         + " --max-body-size or inlay.max-body-size)"))
                         .build();

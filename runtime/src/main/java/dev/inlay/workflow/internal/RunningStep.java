@@ -89,7 +89,8 @@ final class RunningStep {
         if (step.episode() != null && waited.compareTo(STUCK_AFTER) >= 0) {
             report(
                     Hindrance.NO_REPLY,
-                    "its code has not answered for " + waited.toSeconds() + " s (cure: move what blocks into an activity;"
+                    "its code has not answered for " + waited.toSeconds()
+                            + " s (cure: move what blocks into an activity;"
                             + " look at the limits of concurrency; look in the worker's log for a reply above the max body"
                             + " size of " + parts.rules().maxBytes() + " bytes; then restart the worker)");
         }

@@ -60,7 +60,8 @@ final class Steps {
         if (pending.isEmpty() || !isDue(pending) || (isPaused && !terminates)) {
             return;
         }
-        Step step = new Step(instance.get(), pending, parts.rules(), parts.time().now());
+        Step step =
+                new Step(instance.get(), pending, parts.rules(), parts.time().now());
         running = new RunningStep(step, terminates, serial, parts);
         running.start(ahead, () -> finish(true));
     }
@@ -107,11 +108,15 @@ final class Steps {
         List<HistoryEvent> inbox = instance.get().inbox();
         return parts.writesDaprReminders() || !mailbox.hasAccepted()
                 ? inbox
-                : Stream.concat(inbox.stream(), mailbox.acceptedEvents().stream()).toList();
+                : Stream.concat(inbox.stream(), mailbox.acceptedEvents().stream())
+                        .toList();
     }
 
     private boolean isDue(List<HistoryEvent> pending) {
         Instant start = instance.get().scheduledStart(pending);
-        return start == null || start.equals(dueStart) || !start.isAfter(parts.time().now()) || Step.terminates(pending);
+        return start == null
+                || start.equals(dueStart)
+                || !start.isAfter(parts.time().now())
+                || Step.terminates(pending);
     }
 }

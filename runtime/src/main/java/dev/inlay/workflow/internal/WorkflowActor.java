@@ -10,7 +10,6 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Commit;
-import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Obligations;
@@ -169,7 +168,10 @@ final class WorkflowActor {
         } else if (mailbox.hasAccepted()
                 && (step == null || step.isReady() || patience.isOver() || parts.writesDaprReminders())) {
             List<HistoryEvent> events = mailbox.acceptedEvents();
-            write(Commit.store(instance, events), events.size(), ledger.ofInbox(instance, events, instance.generation()));
+            write(
+                    Commit.store(instance, events),
+                    events.size(),
+                    ledger.ofInbox(instance, events, instance.generation()));
         } else if (mailbox.needsVerification()) {
             whileBusy(store.checkCurrent(), true, nothing -> {});
         } else {
@@ -178,7 +180,9 @@ final class WorkflowActor {
     }
 
     private Mono<List<HistoryEvent>> fulfilAhead(Step step) {
-        return parts.writesDaprReminders() ? debts.fulfilAhead(ledger.ofStep(instance, step, true)) : Mono.just(List.of());
+        return parts.writesDaprReminders()
+                ? debts.fulfilAhead(ledger.ofStep(instance, step, true))
+                : Mono.just(List.of());
     }
 
     private boolean hasWaiting() {
@@ -207,7 +211,8 @@ final class WorkflowActor {
         switch (admission.judge(arrival)) {
             case ACCEPT -> {
                 mailbox.accept(letter);
-                // Reminders of an actor come one after the other, so timers that are due together would each have a step.
+                // Reminders of an actor come one after the other, so timers that are due together would each have a
+                // step.
                 if (arrival.event().hasTimerFired() && letter.sender() != null) {
                     admission.acceptDueTimers(time.now()).forEach(mailbox::acceptOwn);
                 }
@@ -253,7 +258,10 @@ final class WorkflowActor {
             throw Refusal.NOT_FOUND.exception();
         } else if (!instance.hasEnded() && !purge.force()) {
             throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
-        } else if (instance.hasEnded() && !purge.isWithParent() && !ledger.isSettled(instance) && !(purge.force() && patience.isOver())) {
+        } else if (instance.hasEnded()
+                && !purge.isWithParent()
+                && !ledger.isSettled(instance)
+                && !(purge.force() && patience.isOver())) {
             mailbox.hold(letter);
             return;
         }
@@ -398,7 +406,10 @@ final class WorkflowActor {
 
     private void fail(Throwable error) {
         parts.hindrances().failed(instance.id(), error);
-        end(error instanceof WorkflowException ? error : Refusal.RETRY.exception(ErrorMessages.of(error) + ": ", error));
+        end(
+                error instanceof WorkflowException
+                        ? error
+                        : Refusal.RETRY.exception(ErrorMessages.of(error) + ": ", error));
     }
 
     private void end(Throwable reason) {

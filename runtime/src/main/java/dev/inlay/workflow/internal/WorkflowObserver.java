@@ -67,10 +67,11 @@ final class WorkflowObserver {
             return operation(CREATE, call.apply(request));
         }
         return operation(CREATE, telemetry.traceHeaders().flatMap(current -> {
-            TraceContext caller = request.getParentTraceContext().getTraceParent().isEmpty()
-                    ? WorkflowSpans.context(
-                            current.first(WorkflowSpans.TRACE_PARENT), current.first(WorkflowSpans.TRACE_STATE))
-                    : request.getParentTraceContext();
+            TraceContext caller =
+                    request.getParentTraceContext().getTraceParent().isEmpty()
+                            ? WorkflowSpans.context(
+                                    current.first(WorkflowSpans.TRACE_PARENT), current.first(WorkflowSpans.TRACE_STATE))
+                            : request.getParentTraceContext();
             return Mono.using(
                     () -> spans.start(caller, request.getName(), request.getInstanceId(), time.now()),
                     span -> {

@@ -17,7 +17,11 @@ import java.util.Map;
  * @param retention how long a workflow is kept after its end, by the field of {@code stateRetentionPolicy}
  */
 public record WorkflowSettings(
-        boolean writesDaprReminders, int maxWorkflows, int maxActivities, Map<String, Duration> retention, GlobalLimits globalLimits) {
+        boolean writesDaprReminders,
+        int maxWorkflows,
+        int maxActivities,
+        Map<String, Duration> retention,
+        GlobalLimits globalLimits) {
 
     static final String ANY_END = "anyTerminal";
 

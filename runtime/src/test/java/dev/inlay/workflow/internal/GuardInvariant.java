@@ -90,7 +90,8 @@ record GuardInvariant(Lab lab) {
         if (!lab.store.values.containsKey(PREFIX + id + METADATA)) {
             return new Instance(id);
         }
-        BackendWorkflowStateMetadata counts = Protocol.parse(BackendWorkflowStateMetadata.parser(), bytes(id + METADATA));
+        BackendWorkflowStateMetadata counts =
+                Protocol.parse(BackendWorkflowStateMetadata.parser(), bytes(id + METADATA));
         return new Instance(
                 id,
                 new Commit(

@@ -73,14 +73,10 @@ final class LabScheduler {
                         Mono.defer(() -> isDown
                                         ? Mono.error(unavailable())
                                         : delivery.apply(new DueJob(job.key(), job.data())))
-                                .subscribe(
-                                        null,
-                                        error -> fireAfter(job, RETRY),
-                                        () -> {
-                                            jobs.computeIfPresent(
-                                                    job.key(), (key, present) -> present == job ? null : present);
-                                            afterRemoval.run();
-                                        });
+                                .subscribe(null, error -> fireAfter(job, RETRY), () -> {
+                                    jobs.computeIfPresent(job.key(), (key, present) -> present == job ? null : present);
+                                    afterRemoval.run();
+                                });
                     }
                 },
                 Math.max(0, delay.toNanos()),

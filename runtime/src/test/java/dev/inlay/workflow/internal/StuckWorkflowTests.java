@@ -80,8 +80,7 @@ class StuckWorkflowTests {
         private void assertStuck(String id, String reason, String text) {
             assertThat(hindrance(id)).startsWith(reason + ": ").contains(text);
             assertThat(gauge(reason)).isOne();
-            assertThat(log.at(Level.WARN))
-                    .anySatisfy(line -> assertThat(line).contains("'" + id + "'", reason, text));
+            assertThat(log.at(Level.WARN)).anySatisfy(line -> assertThat(line).contains("'" + id + "'", reason, text));
         }
 
         private void assertNoneStuck(String id) {
@@ -198,7 +197,10 @@ class StuckWorkflowTests {
 
         @Test
         void aHugeInputStallsAsInDaprUntilTheLimitIsRaised() {
-            lab.workflows.put("large", flow -> "" + flow.call("echo", "x".repeat(Lab.MAX_BODY_SIZE)).length());
+            lab.workflows.put(
+                    "large",
+                    flow -> ""
+                            + flow.call("echo", "x".repeat(Lab.MAX_BODY_SIZE)).length());
 
             lab.start("large", "a", "");
             lab.pass(MINUTE);
@@ -251,9 +253,9 @@ class StuckWorkflowTests {
             IntStream.range(0, 4).forEach(number -> lab.start("call", "w" + number, "x"));
             lab.pass(Duration.ofSeconds(1));
 
-            IntStream.range(0, 4)
-                    .forEach(number -> assertThat(lab.status("w" + number).getOutput().getValue())
-                            .isEqualTo("x"));
+            IntStream.range(0, 4).forEach(number -> assertThat(
+                            lab.status("w" + number).getOutput().getValue())
+                    .isEqualTo("x"));
         }
 
         @Test

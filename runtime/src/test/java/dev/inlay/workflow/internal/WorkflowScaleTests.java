@@ -132,8 +132,8 @@ class WorkflowScaleTests {
         }
 
         assertThat(timeToEnd(lab, "call", "echo")).isLessThan(Duration.ofSeconds(1));
-        IntStream.range(0, count).forEach(number -> assertThat(lab.output("w" + number))
-                .isEqualTo("w" + number));
+        IntStream.range(0, count)
+                .forEach(number -> assertThat(lab.output("w" + number)).isEqualTo("w" + number));
         assertThat(lab.activities.size()).isLessThanOrEqualTo(count * (restarts + 1) + 1);
         assertThat(lab.store.writes).isLessThan(count * (restarts + 1) * 4);
         lab.pass(Duration.ofMinutes(1));

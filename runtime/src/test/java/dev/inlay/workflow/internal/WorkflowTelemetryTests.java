@@ -70,7 +70,8 @@ class WorkflowTelemetryTests {
         assertThat(spans).extracting(MutableSpan::traceId).containsOnly(TRACE);
         String start = spans.get(0).id();
         assertThat(spans).extracting(MutableSpan::parentId).containsExactly(CALLER, start, start, start);
-        assertThat(parentsInWorker).containsExactly("00-" + TRACE + "-" + spans.get(2).id() + "-01");
+        assertThat(parentsInWorker)
+                .containsExactly("00-" + TRACE + "-" + spans.get(2).id() + "-01");
         MutableSpan run = spans.get(3);
         assertThat(run.tag("durabletask.runtime_status")).isEqualTo("COMPLETED");
         assertThat((run.finishTimestamp() - run.startTimestamp()) / 1_000_000).isEqualTo(300);

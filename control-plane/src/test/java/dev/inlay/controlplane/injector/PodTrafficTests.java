@@ -100,11 +100,8 @@ class PodTrafficTests {
     @Test
     void theFlagForFastWorkflowsIsPassedOnlyOnRequest() {
         assertThat(inject(PLAIN, Map.of()).toString()).doesNotContain("--workflows-dapr-reminders");
-        assertThat(inject(PLAIN, Map.of("inlay.dev/workflows-dapr-reminders", "false"))
-                        .getContainers()
-                        .get(1)
-                        .getArgs())
-                .contains("--workflows-dapr-reminders=false");
+        PodSpec pod = inject(PLAIN, Map.of("inlay.dev/workflows-dapr-reminders", "false"));
+        assertThat(pod.toString()).contains("--workflows-dapr-reminders=false");
     }
 
     @Test

@@ -152,7 +152,9 @@ public final class Admission {
         }
         boolean mayBeEarly = arrival.generation() > instance.generation()
                 || !isOfThisRun
-                || id >= instance.history().nextId();
+                || id >= instance.history().nextId()
+                // daprd has stored a step without this task: see StateLayout.
+                || (isMidStep() && instance.inbox().get(0).hasWorkflowStarted());
         return mayBeEarly && isMidStep() ? Verdict.HOLD : Verdict.DROP;
     }
 

@@ -138,7 +138,7 @@ final class Debts {
                 .flatMap(result -> ownMailbox.apply(new Arrival(
                         result, obligation.run().generation(), obligation.run().executionId())));
         Mono<Void> work = isInherited
-                ? Mono.defer(() -> effects.isUnfulfilled(obligation, reports))
+                ? Mono.defer(() -> effects.isUnfulfilled(obligation, reports, calls))
                         .takeUntilOther(debt.withdrawal.asMono())
                         .flatMap(isUnfulfilled -> isUnfulfilled && !debt.isWithdrawn ? attempt : Mono.empty())
                 : attempt;

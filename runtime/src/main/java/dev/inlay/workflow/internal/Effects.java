@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.time.TimeSource;
@@ -128,8 +129,10 @@ final class Effects {
     /**
      * For an obligation of an earlier activation: whether it must be fulfilled again. Only an activity does harm when it is repeated, so
      * that waits for one that may still be running.
+     *
+     * @param calls limits the calls of the scheduler
      */
-    Mono<Boolean> isUnfulfilled(Obligation obligation, ActivityReports reports) {
+    Mono<Boolean> isUnfulfilled(Obligation obligation, ActivityReports reports, Limiter calls) {
         if (obligation.kind() != Obligation.Kind.RUN_ACTIVITY || !messenger.isOwn(obligation.appId())) {
             return Mono.just(true);
         }
@@ -138,8 +141,7 @@ final class Effects {
         if (running != null) {
             return running.delivered().thenReturn(false);
         }
-        return reminders
-                .hasActivity(obligation.run(), obligation.event())
+        return calls.run(0, Mono.defer(() -> reminders.hasActivity(obligation.run(), obligation.event())))
                 .flatMap(hasReminder -> hasReminder
                         ? Mono.just(false)
                         : reports.silence(activity).thenReturn(true));

@@ -34,7 +34,7 @@ final class WorkflowAccess {
     /** The beginning of every denial, and all that the history of the caller says. */
     static final String DENIED = "access denied by workflow access policy";
 
-    static final TaskFailureDetails FAILURE = Events.failure("WorkflowAccessPolicyDenied", DENIED);
+    static final TaskFailureDetails FAILURE = Events.failure(Events.DENIED, DENIED);
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.acl.workflow");
 

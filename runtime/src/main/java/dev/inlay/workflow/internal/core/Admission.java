@@ -45,8 +45,9 @@ public final class Admission {
         this.bytes = Events.size(instance.inbox());
         for (HistoryEvent event : instance.inbox()) {
             Integer task = Events.resolvedTask(event);
-            if (task != null) {
-                inInbox.add(task);
+            HistoryEvent open = task == null ? null : instance.history().openTask(task);
+            if (open != null && Events.fits(event, open)) {
+                inInbox.add(open.getEventId());
             }
         }
     }

@@ -23,6 +23,9 @@ public final class Events {
     /** The type of the failure of a child that could not be created. */
     public static final String CHILD_NOT_STARTED = "ChildWorkflowNotStarted";
 
+    /** The type of the failure of a task that an access policy forbids. */
+    public static final String DENIED = "WorkflowAccessPolicyDenied";
+
     private Events() {}
 
     /** An event that no action has caused. */

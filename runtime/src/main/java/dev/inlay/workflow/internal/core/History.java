@@ -65,7 +65,8 @@ public final class History {
             case WORKFLOWSTARTED -> addVersion(event.getWorkflowStarted().getVersion());
             case CHILDWORKFLOWINSTANCEFAILED -> {
                 ChildWorkflowInstanceFailedEvent failed = event.getChildWorkflowInstanceFailed();
-                if (failed.getFailureDetails().getErrorType().equals(Events.CHILD_NOT_STARTED)) {
+                String type = failed.getFailureDetails().getErrorType();
+                if (type.equals(Events.CHILD_NOT_STARTED) || type.equals(Events.DENIED)) {
                     refusedChildren.add(failed.getTaskScheduledId());
                 }
             }

@@ -3,9 +3,10 @@ package dev.inlay.workflow.internal.core;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Obligation.Kind;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads from a history what the workflow owes. */
@@ -20,8 +21,7 @@ public final class Obligations {
      */
     public static List<Obligation> of(Instance before, Run run, Commit commit) {
         List<Obligation> owed = new ArrayList<>();
-        Set<Integer> resolved = resolvedBy(commit.appended());
-        resolved.addAll(resolvedBy(commit.inbox()));
+        Predicate<HistoryEvent> isOpen = unresolvedBy(Stream.concat(commit.appended().stream(), commit.inbox().stream()));
         HistoryEvent end = null;
         boolean isRecursive = false;
         for (HistoryEvent event : commit.appended()) {
@@ -30,7 +30,7 @@ public final class Obligations {
         }
         for (HistoryEvent event : commit.appended()) {
             if (Events.isTask(event)
-                    && !resolved.contains(event.getEventId())
+                    && isOpen.test(event)
                     && (end == null || !event.hasTimerCreated())) {
                 owed.add(begin(run, event));
             }
@@ -39,7 +39,7 @@ public final class Obligations {
             Stream<HistoryEvent> open = commit.generation() == before.generation()
                     ? before.history().openTasks()
                     : Stream.empty();
-            addEnd(owed, run, end, isRecursive, open.filter(task -> !resolved.contains(task.getEventId())));
+            addEnd(owed, run, end, isRecursive, open.filter(isOpen));
         }
         return owed;
     }
@@ -54,6 +54,7 @@ public final class Obligations {
         History history = instance.history();
         HistoryEvent end = history.end();
         if (end != null) {
+            addOfLastStep(owed, run, history.events());
             HistoryEvent termination = history.termination();
             addEnd(
                     owed,
@@ -62,9 +63,8 @@ public final class Obligations {
                     termination != null && termination.getExecutionTerminated().getRecurse(),
                     history.openTasks());
         } else {
-            Set<Integer> resolved = resolvedBy(instance.inbox());
             history.openTasks()
-                    .filter(task -> !resolved.contains(task.getEventId()))
+                    .filter(unresolvedBy(instance.inbox().stream()))
                     .forEach(task -> owed.add(begin(run, task)));
             owed.addAll(toStart(instance, instance.inbox(), instance.generation()));
         }
@@ -82,15 +82,25 @@ public final class Obligations {
                 : List.of();
     }
 
-    private static Set<Integer> resolvedBy(List<HistoryEvent> events) {
-        Set<Integer> resolved = new HashSet<>();
-        for (HistoryEvent event : events) {
+    /** The inbox can have the result of a task that daprd began before it crashed, which does not fit the task of the repeated step. */
+    private static Predicate<HistoryEvent> unresolvedBy(Stream<HistoryEvent> events) {
+        Map<Integer, List<HistoryEvent>> results = new HashMap<>();
+        events.forEach(event -> {
             Integer task = Events.resolvedTask(event);
             if (task != null) {
-                resolved.add(task);
+                results.computeIfAbsent(task, id -> new ArrayList<>()).add(event);
+            }
+        });
+        return task -> results.getOrDefault(task.getEventId(), List.of()).stream().noneMatch(result -> Events.fits(result, task));
+    }
+
+    /** A workflow can end with tasks that it does not wait for. */
+    private static void addOfLastStep(List<Obligation> owed, Run run, List<HistoryEvent> events) {
+        for (int i = events.size() - 1; i >= 0 && !events.get(i).hasWorkflowStarted(); i--) {
+            if (Events.isTask(events.get(i)) && !events.get(i).hasTimerCreated()) {
+                owed.add(begin(run, events.get(i)));
             }
         }
-        return resolved;
     }
 
     private static Obligation begin(Run run, HistoryEvent task) {

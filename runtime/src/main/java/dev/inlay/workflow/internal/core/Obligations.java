@@ -21,7 +21,8 @@ public final class Obligations {
      */
     public static List<Obligation> of(Instance before, Run run, Commit commit) {
         List<Obligation> owed = new ArrayList<>();
-        Predicate<HistoryEvent> isOpen = unresolvedBy(Stream.concat(commit.appended().stream(), commit.inbox().stream()));
+        Predicate<HistoryEvent> isOpen =
+                unresolvedBy(Stream.concat(commit.appended().stream(), commit.inbox().stream()));
         HistoryEvent end = null;
         boolean isRecursive = false;
         for (HistoryEvent event : commit.appended()) {
@@ -29,9 +30,7 @@ public final class Obligations {
             isRecursive |= event.getExecutionTerminated().getRecurse();
         }
         for (HistoryEvent event : commit.appended()) {
-            if (Events.isTask(event)
-                    && isOpen.test(event)
-                    && (end == null || !event.hasTimerCreated())) {
+            if (Events.isTask(event) && isOpen.test(event) && (end == null || !event.hasTimerCreated())) {
                 owed.add(begin(run, event));
             }
         }
@@ -91,7 +90,8 @@ public final class Obligations {
                 results.computeIfAbsent(task, id -> new ArrayList<>()).add(event);
             }
         });
-        return task -> results.getOrDefault(task.getEventId(), List.of()).stream().noneMatch(result -> Events.fits(result, task));
+        return task -> results.getOrDefault(task.getEventId(), List.of()).stream()
+                .noneMatch(result -> Events.fits(result, task));
     }
 
     /** A workflow can end with tasks that it does not wait for. */

@@ -182,7 +182,9 @@ public final class Step {
         if (response.getActionsList().stream().anyMatch(WorkflowAction::hasWorkflowVersionNotAvailable)) {
             stall(
                     StalledReason.VERSION_NOT_AVAILABLE,
-                    "Version not available: " + Objects.requireNonNullElse(past.version(), replied.run().name()),
+                    "Version not available: "
+                            + Objects.requireNonNullElse(
+                                    past.version(), replied.run().name()),
                     now);
             return;
         }

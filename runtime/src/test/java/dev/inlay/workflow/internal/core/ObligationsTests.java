@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.ExecutionCompletedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
@@ -14,11 +15,18 @@ import org.junit.jupiter.api.Test;
 
 class ObligationsTests {
 
-    private static final HistoryEvent STEP = Events.at(Instant.EPOCH).setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance()).build();
-    private static final HistoryEvent START = Events.at(Instant.EPOCH).setExecutionStarted(ExecutionStartedEvent.newBuilder().setName("order")).build();
+    private static final HistoryEvent STEP = Events.at(Instant.EPOCH)
+            .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
+            .build();
+    private static final HistoryEvent START = Events.at(Instant.EPOCH)
+            .setExecutionStarted(ExecutionStartedEvent.newBuilder().setName("order"))
+            .build();
 
     private static HistoryEvent activity(int id, String executionId) {
-        return Events.at(Instant.EPOCH).setEventId(id).setTaskScheduled(TaskScheduledEvent.newBuilder().setTaskExecutionId(executionId)).build();
+        return Events.at(Instant.EPOCH)
+                .setEventId(id)
+                .setTaskScheduled(TaskScheduledEvent.newBuilder().setTaskExecutionId(executionId))
+                .build();
     }
 
     private static HistoryEvent resultOf(HistoryEvent activity) {
@@ -36,17 +44,25 @@ class ObligationsTests {
         Instance instance = stored(List.of(STEP, START, task), List.of(resultOf(activity(0, "first"))));
 
         assertThat(Obligations.all(instance)).extracting(Obligation::event).containsExactly(task);
-        assertThat(new Admission(instance, 1 << 20).judge(Arrival.of(resultOf(task)))).isEqualTo(Admission.Verdict.ACCEPT);
-        assertThat(Obligations.all(stored(List.of(STEP, START, task), List.of(resultOf(task))))).isEmpty();
+        assertThat(new Admission(instance, 1 << 20).judge(Arrival.of(resultOf(task))))
+                .isEqualTo(Admission.Verdict.ACCEPT);
+        assertThat(Obligations.all(stored(List.of(STEP, START, task), List.of(resultOf(task)))))
+                .isEmpty();
     }
 
     @Test
     void aWorkflowThatHasEndedOwesTheActivitiesOfItsLastStepOnly() {
         HistoryEvent last = activity(1, "");
-        HistoryEvent end = Events.at(Instant.EPOCH).setEventId(2).setExecutionCompleted(ExecutionCompletedEvent.getDefaultInstance()).build();
+        HistoryEvent end = Events.at(Instant.EPOCH)
+                .setEventId(2)
+                .setExecutionCompleted(ExecutionCompletedEvent.getDefaultInstance())
+                .build();
 
         Instance instance = stored(List.of(STEP, START, activity(0, ""), STEP, last, end), List.of());
 
-        assertThat(Obligations.all(instance)).filteredOn(owed -> owed.kind() == Kind.RUN_ACTIVITY).extracting(Obligation::event).containsExactly(last);
+        assertThat(Obligations.all(instance))
+                .filteredOn(owed -> owed.kind() == Kind.RUN_ACTIVITY)
+                .extracting(Obligation::event)
+                .containsExactly(last);
     }
 }

@@ -9,6 +9,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What is stored of a workflow. It changes only by a {@link Commit} that has been written. Not thread-safe. */
@@ -109,7 +110,7 @@ public final class Instance {
     /** Whether this generation has exactly this task, and its result. */
     public boolean hasResultOf(HistoryEvent task) {
         Integer id = task.getEventId();
-        return task.equals(history.task(id))
+        return Objects.equals(task, history.task(id))
                 && (history.openTask(id) == null
                         || inbox.stream().anyMatch(event -> id.equals(Events.resolvedTask(event))));
     }

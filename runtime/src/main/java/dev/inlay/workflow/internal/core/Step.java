@@ -274,7 +274,7 @@ public final class Step {
         generation = instance.generation();
         customStatus = instance.customStatus();
         recentEvents = null;
-        appended = stall.equals(instance.history().stall())
+        appended = Objects.equals(stall, instance.history().stall())
                 ? List.of()
                 : List.of(Events.at(now).setExecutionStalled(stall).build());
     }

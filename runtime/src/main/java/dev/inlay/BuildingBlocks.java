@@ -14,7 +14,6 @@ import dev.inlay.lock.LockBlock;
 import dev.inlay.pubsub.PubsubBlock;
 import dev.inlay.secret.SecretBlock;
 import dev.inlay.state.StateBlock;
-import dev.inlay.workflow.internal.WorkflowBlock;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -40,7 +39,6 @@ public final class BuildingBlocks {
                 new CryptoBlock(),
                 new InvokeBlock(),
                 new ActorBlock(),
-                new WorkflowBlock(),
                 new PubsubBlock(),
                 new BindingBlock(),
                 new JobBlock());

@@ -21,7 +21,6 @@ public final class ErrorCatalogue {
             CryptoError.values(),
             ActorError.values(),
             JobError.values(),
-            WorkflowError.values(),
             ConversationError.values(),
             CommonError.values());
 

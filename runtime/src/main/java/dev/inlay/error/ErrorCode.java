@@ -96,8 +96,7 @@ public interface ErrorCode extends FormerErrorCodes {
         JOB,
         CONVERSATION,
         HEALTH,
-        COMMON,
-        WORKFLOW
+        COMMON
     }
 
     /** gRPC status codes. */

@@ -101,8 +101,7 @@ final class Inventory {
                         .getLog());
     }
 
-    /** The pods with a sidecar or an embedded runtime. */
-    List<Pod> pods(String namespace) {
+    private List<Pod> pods(String namespace) {
         var pods = cluster.client().pods();
         return (namespace.isEmpty() ? pods.inAnyNamespace() : pods.inNamespace(namespace))
                 .list().getItems().stream()

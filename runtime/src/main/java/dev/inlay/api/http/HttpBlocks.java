@@ -22,9 +22,7 @@ final class HttpBlocks {
                 new ActorEndpoints(backend),
                 new JobEndpoints(backend),
                 new FailedTriggerEndpoints(backend),
-                new WorkflowEndpoints(backend),
-                new WorkflowSearchEndpoints(backend),
-                new WorkflowAdminEndpoints(backend),
+                new WorkflowEndpoints(),
                 new ConversationEndpoints());
     }
 }

@@ -9,7 +9,6 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
-import dev.inlay.component.Component;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
@@ -23,7 +22,6 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
-import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +44,7 @@ import reactor.core.publisher.Mono;
 
 /** State spread over a cluster of two nodes. */
 @Tag("slow")
-class RedisClusterTests implements WorkflowIndexRules {
+class RedisClusterTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -87,11 +85,6 @@ class RedisClusterTests implements WorkflowIndexRules {
     @AfterAll
     static void stopCluster() throws IOException {
         cluster.close();
-    }
-
-    @Override
-    public Component component() {
-        return store;
     }
 
     @BeforeEach

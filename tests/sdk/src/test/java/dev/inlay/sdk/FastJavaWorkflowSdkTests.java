@@ -1,9 +1,0 @@
-package dev.inlay.sdk;
-
-/** The sidecar without Dapr's reminders. */
-class FastJavaWorkflowSdkTests extends JavaWorkflowSdkContract {
-
-    FastJavaWorkflowSdkTests() {
-        super(false);
-    }
-}

@@ -46,7 +46,6 @@ import reactor.core.publisher.Mono;
 @SuppressWarnings("NullAway.Init")
 class StoredRedisSlotsTests {
 
-
     /** A node also listens this far above its port. */
     private static final int BUS_OFFSET = 10_000;
 

@@ -71,6 +71,11 @@
       <artifactId>dapr-sdk-springboot</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.dapr</groupId>
+      <artifactId>dapr-sdk-workflows</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -14,6 +14,7 @@ import dev.inlay.lock.LockBlock;
 import dev.inlay.pubsub.PubsubBlock;
 import dev.inlay.secret.SecretBlock;
 import dev.inlay.state.StateBlock;
+import dev.inlay.workflow.internal.WorkflowBlock;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ public final class BuildingBlocks {
                 new CryptoBlock(),
                 new InvokeBlock(),
                 new ActorBlock(),
+                new WorkflowBlock(),
                 new PubsubBlock(),
                 new BindingBlock(),
                 new JobBlock());

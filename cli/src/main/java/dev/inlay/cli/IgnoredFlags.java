@@ -13,7 +13,9 @@ final class IgnoredFlags {
 
     private static final String NO_CONTAINERS = "Inlay starts no containers on this machine";
     private static final String NO_VARIANTS = "Inlay's images have no variants";
+    private static final String NO_DATABASE = "this command only uses the API of the application";
 
+    /** @param command its name, after that of its parent if the name alone is ambiguous */
     private record Flag(String command, Class<?> type, String reason, List<String> names) {
         Flag(String command, Class<?> type, String reason, String... names) {
             this(command, type, reason, List.of(names));
@@ -34,6 +36,11 @@ final class IgnoredFlags {
             new Flag("uninstall", String.class, NO_CONTAINERS, "--network"),
             new Flag("uninstall", String.class, NO_CONTAINERS, "--container-runtime"),
             new Flag("uninstall", String.class, "uninstall does not wait for pods", "--timeout"),
+            new Flag("workflow list", String.class, NO_DATABASE, "--connection-string", "-c"),
+            new Flag("workflow list", String.class, NO_DATABASE, "--table-name", "-t"),
+            new Flag("workflow purge", String.class, NO_DATABASE, "--connection-string", "-c"),
+            new Flag("workflow purge", String.class, NO_DATABASE, "--table-name", "-t"),
+            new Flag("workflow purge", String.class, NO_DATABASE, "--scheduler-namespace"),
             new Flag("annotate", boolean.class, "the runtime has no such annotation", "--http-stream-request-body"));
 
     private IgnoredFlags() {}
@@ -59,6 +66,7 @@ final class IgnoredFlags {
     }
 
     private static Stream<Flag> of(CommandSpec command) {
-        return ALL.stream().filter(flag -> flag.command().equals(command.name()));
+        String path = " " + command.qualifiedName();
+        return ALL.stream().filter(flag -> path.endsWith(" " + flag.command()));
     }
 }

@@ -23,6 +23,7 @@ import dev.inlay.cli.scheduler.SchedulerCommand;
 import dev.inlay.cli.terminal.Folders;
 import dev.inlay.cli.terminal.NearestName;
 import dev.inlay.cli.terminal.Terminal;
+import dev.inlay.cli.workflow.WorkflowCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Inlay implements Runnable {
 
     /** Dapr's short names, which the help does not list. */
-    private static final Map<String, String> ALIASES = Map.of("sched", "scheduler", "work", "workflow");
+    private static final Map<String, String> ALIASES =
+            Map.of("sched", "scheduler", "work", "workflow", "wf", "workflow");
 
     private final Terminal terminal;
     private final Map<String, String> environment;
@@ -193,6 +195,7 @@ public final class Inlay implements Runnable {
                 "doctor", () -> new DoctorCommand(terminal, environment, workingDirectory, VersionCommand.version()));
         subcommands.put("explain", () -> new ExplainCommand(terminal));
         subcommands.put("scheduler", () -> new SchedulerCommand(terminal, environment, workingDirectory));
+        subcommands.put("workflow", () -> new WorkflowCommand(terminal, environment, workingDirectory));
         subcommands.put("components", () -> new ComponentsCommand(terminal, environment));
         subcommands.put("configurations", () -> new ConfigurationsCommand(terminal, environment));
         subcommands.put("mtls", () -> MtlsCommand.commandLine(terminal, environment, workingDirectory));
@@ -201,7 +204,6 @@ public final class Inlay implements Runnable {
         subcommands.put("uninstall", () -> new UninstallCommand(terminal, environment));
         subcommands.put("version", VersionCommand::new);
         subcommands.put("build-info", () -> new BuildInfoCommand(terminal));
-        subcommands.put("workflow", () -> UnsupportedCommand.workflow(terminal));
         subcommands.put("mcpservers", () -> UnsupportedCommand.mcpServers(terminal));
         return subcommands;
     }

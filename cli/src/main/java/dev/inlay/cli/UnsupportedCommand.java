@@ -28,13 +28,6 @@ final class UnsupportedCommand implements Callable<Integer> {
         this.message = message;
     }
 
-    static UnsupportedCommand workflow(Terminal terminal) {
-        return new UnsupportedCommand(
-                terminal,
-                "Inlay has no workflows. Use actors with reminders, or jobs; or run this application with Dapr's sidecar"
-                        + " and manage it with dapr workflow");
-    }
-
     static UnsupportedCommand mcpServers(Terminal terminal) {
         return new UnsupportedCommand(
                 terminal,

@@ -52,6 +52,7 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
         private final ActiveActors active;
         private final ActorRouter router;
         private final Actors client;
+        private final ReservedActors reserved;
         private final Disposable.Swap handOver = Disposables.swap();
         private volatile boolean isHandedOver;
         private final FenceUpkeep fences;
@@ -90,6 +91,7 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
                     context.time());
             this.client = new Actors(
                     context.app(), placement, hosting, active, router, states, context.scheduler(), context.time());
+            this.reserved = new ReservedActors(context.app(), placement, active, router, states);
         }
 
         private @Nullable String ownAppId(String type) {
@@ -107,7 +109,7 @@ public final class ActorBlock implements BuildingBlock<NoSettings> {
 
         @Override
         public List<Object> clients() {
-            return List.of(ActorClients.of(client, context.json()), client, hosting, router);
+            return List.of(ActorClients.of(client, context.json()), client, hosting, router, reserved);
         }
 
         /** The manifests may have another state store now, or none. */

@@ -1,6 +1,8 @@
 package dev.inlay.actor;
 
 import dev.inlay.actor.ActorApplications.Target;
+import dev.inlay.actor.internal.RuntimeHost;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
@@ -13,6 +15,7 @@ import dev.inlay.peer.ActorReminder;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerException;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.placement.ActorLocation;
 import dev.inlay.placement.Placement;
 import dev.inlay.resiliency.Policy;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +44,7 @@ import reactor.util.retry.Retry;
  * Passes calls and reminders to the instance where the actor is, which may be this one. A call that finds its actor moving is made
  * again when the actor has arrived. Thread-safe.
  */
-final class ActorRouter implements IncomingActorCalls {
+final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.actor");
 
@@ -82,6 +86,7 @@ final class ActorRouter implements IncomingActorCalls {
     private final TriggerSlots slots;
     private final ActorBudget callBudget;
     private final ActorBudget timerBudget = ActorBudget.ofHeap("timers");
+    private @Nullable ActorStreams streams;
 
     /**
      * @param canAppear whether a type that no instance hosts may soon have a host
@@ -298,7 +303,11 @@ final class ActorRouter implements IncomingActorCalls {
     }
 
     private static <T> Mono<T> refuse(ActorLocation elsewhere) {
-        return Mono.error(() -> InlayException.of(ActorError.INVOKE, MOVED));
+        return Mono.error(ActorRouter::moved);
+    }
+
+    static InlayException moved() {
+        return InlayException.of(ActorError.INVOKE, MOVED);
     }
 
     private Mono<InvokeResponse> routeCall(
@@ -454,12 +463,42 @@ final class ActorRouter implements IncomingActorCalls {
                 .onErrorMap(ActorRouter::failed));
     }
 
+    /** Created at its first use, which most applications never have. */
+    synchronized ActorStreams streams() {
+        if (streams == null) {
+            streams = new ActorStreams(placement, actors, remote, time);
+        }
+        return streams;
+    }
+
+    @Override
+    public Flux<InvokeResponse> stream(String type, String id, InvokeRequest request) {
+        return Flux.defer(() -> streams().serve(new ActorKey(type, id), request))
+                .onErrorMap(ActorRouter::failed);
+    }
+
+    @Override
+    public Mono<Void> remind(ActorReminder reminder, @Nullable AppIdentity sender) {
+        return remind(reminder, host -> {
+            if (host instanceof RuntimeHost own) {
+                own.checkReminderFrom(sender);
+            }
+        });
+    }
+
     @Override
     public Mono<Void> remind(ActorReminder reminder) {
+        return remind(reminder, host -> {});
+    }
+
+    private Mono<Void> remind(ActorReminder reminder, Consumer<ActorHost> check) {
         ActorKey actor = new ActorKey(reminder.type(), reminder.id());
         ActorTrigger trigger =
                 ActorTrigger.reminder(reminder.name(), new JobData(reminder.dataType(), reminder.data()));
-        return routeHere(actor, isHere -> triggerHere(actor, trigger, isHere))
+        return routeHere(actor, isHere -> {
+                    check.accept(actors.type(actor.type()).host());
+                    return triggerHere(actor, trigger, isHere);
+                })
                 .onErrorMap(ActorRouter::failed)
                 .flatMap(result -> result == ActorHost.TriggerResult.CANCEL
                         ? Mono.error(new IllegalStateException(CANCELLED))

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,9 +83,18 @@ final class ActorStates {
                     key(FENCE), name, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, ttl, metadata);
         }
 
-        /** Executes operations if the fence has this name. */
-        Mono<Void> transact(StateStore component, List<StoreOperation> operations, StateValue name) {
-            return component.transactFenced(key(FENCE), operations, List.of(new ExpectedValue(key(FENCE), name)));
+        /** Executes operations if the fence has this name, and the other keys have their values. */
+        Mono<Void> transact(
+                StateStore component, List<StoreOperation> operations, StateValue name, List<ExpectedValue> others) {
+            List<ExpectedValue> expected = new ArrayList<>(others);
+            expected.add(new ExpectedValue(key(FENCE), name));
+            return component.transactFenced(key(FENCE), operations, expected);
+        }
+
+        /** Whether a transaction can check this value together with the fence. One of Redis Cluster cannot. */
+        boolean canExpect(StateStore component, String name) {
+            return component.checksValues()
+                    && component.colocatedKey(key(name), key(FENCE)).equals(key(name));
         }
     }
 
@@ -178,7 +188,7 @@ final class ActorStates {
         return store.transact(
                         1,
                         component -> component.checksValues()
-                                ? keys.transact(component, List.of(change.of(component, keys, name)), name)
+                                ? keys.transact(component, List.of(change.of(component, keys, name)), name, List.of())
                                         .onErrorComplete(UnexpectedValueException.class)
                                 : Mono.empty())
                 .doOnError(error ->
@@ -197,8 +207,7 @@ final class ActorStates {
      */
     Mono<Void> change(ActiveActor active, List<RawActorClient.StateChange> changes) {
         Keys keys = Keys.of(app, active.key());
-        List<StoreOperation> operations =
-                changes.stream().map(change -> operation(keys, change)).toList();
+        List<StoreOperation> operations = operations(keys, changes);
         return operations.isEmpty()
                 ? Mono.empty()
                 : transact(active, keys, operations)
@@ -208,6 +217,63 @@ final class ActorStates {
                                     change -> active.footprint().valueHas(change.key(), lengthOf(change.value())));
                         })
                         .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
+    }
+
+    /** See {@link dev.inlay.actor.internal.FencedState#canCreate}. */
+    Mono<Boolean> canCreate(ActorKey actor, String name) {
+        Keys keys = Keys.of(app, actor);
+        return store.ask(component -> keys.canExpect(component, name))
+                .flatMap(canExpect ->
+                        canExpect ? get(actor, List.of(FENCE, name), null).map(Map::isEmpty) : Mono.just(false));
+    }
+
+    /** See {@link dev.inlay.actor.internal.FencedState#create}. A repeated or late attempt fails, because the fence exists then. */
+    Mono<Void> create(ActiveActor active, String name, List<RawActorClient.StateChange> changes) {
+        Keys keys = Keys.of(app, active.key());
+        StateValue claimed = active.fence().newName();
+        List<ExpectedValue> absent =
+                List.of(new ExpectedValue(keys.key(FENCE), null), new ExpectedValue(keys.key(name), null));
+        return store.transact(changes.size() + 1, component -> {
+                    List<StoreOperation> operations = new ArrayList<>(operations(keys, changes));
+                    operations.add(keys.write(component, claimed));
+                    return component.transactFenced(keys.key(FENCE), operations, absent);
+                })
+                .doOnSuccess(done -> active.fence().claimed(claimed))
+                .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
+    }
+
+    Mono<Void> claim(ActiveActor active) {
+        return claim(active.fence(), Keys.of(app, active.key()));
+    }
+
+    /**
+     * Like {@link #change}, for an activation that ends after any failure, and so need not find out whether an attempt was executed.
+     *
+     * @param expected has the name of a value
+     */
+    Mono<Void> changeOrFail(
+            ActiveActor active, List<RawActorClient.StateChange> changes, @Nullable ExpectedValue expected) {
+        Keys keys = Keys.of(app, active.key());
+        List<StoreOperation> operations = operations(keys, changes);
+        return claim(active.fence(), keys)
+                .then(store.transact(operations.size() + 1, component -> {
+                    if (!component.checksValues()) {
+                        return operations.isEmpty() ? Mono.empty() : component.transact(operations);
+                    }
+                    List<ExpectedValue> others = expected != null && keys.canExpect(component, expected.key())
+                            ? List.of(new ExpectedValue(keys.key(expected.key()), expected.value()))
+                            : List.of();
+                    return attempt(component, keys, operations, others, active.fence(), name -> {});
+                }))
+                .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
+    }
+
+    Mono<Integer> maxTransactionSize() {
+        return store.ask(StateStore::maxTransactionSize);
+    }
+
+    private static List<StoreOperation> operations(Keys keys, List<RawActorClient.StateChange> changes) {
+        return changes.stream().map(change -> operation(keys, change)).toList();
     }
 
     private static int lengthOf(@Nullable StateValue value) {
@@ -244,7 +310,7 @@ final class ActorStates {
                 .then(store.transact(
                         operations.size() + 1,
                         component -> component.checksValues()
-                                ? attempt(component, keys, operations, fence, written)
+                                ? attempt(component, keys, operations, List.of(), fence, written::add)
                                 : component.transact(operations)))
                 .onErrorResume(
                         error -> error instanceof UnexpectedValueException || error instanceof EtagMismatchException,
@@ -272,17 +338,18 @@ final class ActorStates {
             StateStore component,
             Keys keys,
             List<StoreOperation> operations,
+            List<ExpectedValue> others,
             StateFence fence,
-            Set<StateValue> written) {
+            Consumer<StateValue> onNewName) {
         StateFence.Attempt attempt = fence.begin(operations.stream().anyMatch(operation -> operation.etag() != null));
         StateValue replacement = attempt.replacement();
         List<StoreOperation> all = operations;
         if (replacement != null) {
-            written.add(replacement);
+            onNewName.accept(replacement);
             all = new ArrayList<>(operations);
             all.add(keys.write(component, replacement));
         }
-        return keys.transact(component, all, attempt.expected())
+        return keys.transact(component, all, attempt.expected(), others)
                 .doOnSuccess(done -> fence.succeeded(attempt))
                 .doOnCancel(fence::uncertain)
                 .doOnError(ActorStateAccess::mayHaveSucceeded, error -> fence.uncertain());

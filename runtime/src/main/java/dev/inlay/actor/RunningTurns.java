@@ -71,6 +71,12 @@ final class RunningTurns {
         checkIn(STUCK_AFTER.toNanos());
     }
 
+    /** The activity of a workflow may take as long as it likes, and no call waits for it. */
+    private static boolean canBeStuck(Turn turn) {
+        String type = turn.actor().key().type();
+        return !(type.startsWith("dapr.internal.") && type.endsWith(".activity"));
+    }
+
     /** The application has finished a turn, or was interrupted. */
     void remove(Turn turn) {
         Entry entry = turns.remove(turn);
@@ -159,7 +165,7 @@ final class RunningTurns {
     }
 
     private boolean report(Turn turn, Entry entry, boolean isLogged) {
-        if (!turns.replace(turn, entry, new Entry(entry.start(), true, isLogged))) {
+        if (!canBeStuck(turn) || !turns.replace(turn, entry, new Entry(entry.start(), true, isLogged))) {
             return false;
         }
         listener.stuckTurnsChanged(turn.actor().key().type(), 1);

@@ -45,7 +45,7 @@ public enum CommonError implements ErrorCode {
     /**
      * The call belongs to Dapr's API, but Inlay does not have it.
      *
-     * <p>Run an application that needs workflows beside {@code daprd}. The {@code subtlecrypto} operations are missing there, too: use
+     * <p>Run an application that needs the call beside {@code daprd}. The {@code subtlecrypto} operations are missing there, too: use
      * {@code encrypt} and {@code decrypt}.
      */
     API_UNIMPLEMENTED(

@@ -21,6 +21,7 @@ public final class ErrorCatalogue {
             CryptoError.values(),
             ActorError.values(),
             JobError.values(),
+            WorkflowError.values(),
             ConversationError.values(),
             CommonError.values());
 

@@ -96,7 +96,8 @@ public interface ErrorCode extends FormerErrorCodes {
         JOB,
         CONVERSATION,
         HEALTH,
-        COMMON
+        COMMON,
+        WORKFLOW
     }
 
     /** gRPC status codes. */

@@ -1,12 +1,16 @@
 package dev.inlay.metrics;
 
-import dev.inlay.telemetry.ActorListener;
+import dev.inlay.telemetry.Telemetry;
+import dev.inlay.telemetry.internal.WorkflowListener;
+import dev.inlay.telemetry.internal.WorkflowTelemetry;
+import io.micrometer.tracing.propagation.Propagator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metrics of actors. Dapr defines some more, of reminders and of its connection to placement, but does not record them.
  * Thread-safe.
  */
-final class ActorMeters implements ActorListener {
+final class ActorMeters implements WorkflowTelemetry {
 
     private static final String TYPE = "actor_type";
     private static final String SUCCESS = "success";
@@ -19,8 +23,15 @@ final class ActorMeters implements ActorListener {
     private final Meters.Count moved;
     private final Meters.Count deactivated;
     private final Meters.Count deactivationsFailed;
+    private final Meters meters;
+    private final String namespace;
+    private final Telemetry tracing;
+    private @Nullable WorkflowListener workflows;
 
-    ActorMeters(Meters meters) {
+    ActorMeters(Meters meters, String namespace, Telemetry tracing) {
+        this.meters = meters;
+        this.namespace = namespace;
+        this.tracing = tracing;
         this.waitingCalls = meters.gauge(
                 "dapr_runtime_actor_pending_actor_calls", "Calls that wait for other calls of the same actor.", TYPE);
         this.stuckTurns = meters.gauge(
@@ -39,6 +50,19 @@ final class ActorMeters implements ActorListener {
                 "dapr_runtime_actor_deactivated_failed_total",
                 "Actors whose application failed to deactivate them.",
                 TYPE);
+    }
+
+    @Override
+    public synchronized WorkflowListener workflowListener() {
+        if (workflows == null) {
+            workflows = new WorkflowMeters(meters, namespace);
+        }
+        return workflows;
+    }
+
+    @Override
+    public Propagator propagator() {
+        return WorkflowTelemetry.of(tracing).propagator();
     }
 
     @Override

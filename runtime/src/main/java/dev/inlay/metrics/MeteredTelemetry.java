@@ -43,7 +43,7 @@ final class MeteredTelemetry implements Telemetry {
         this.time = time;
         this.serverCalls = GrpcMeters.forServer(meters);
         this.clientCalls = GrpcMeters.forClient(meters);
-        this.actors = new ActorMeters(meters);
+        this.actors = new ActorMeters(meters, self.namespace(), delegate);
         this.components = new ComponentMeters(meters, self.namespace());
         this.sent = meters.counter(
                 "dapr_runtime_service_invocation_req_sent_total", "Calls of other applications.", "dst_app_id", "type");

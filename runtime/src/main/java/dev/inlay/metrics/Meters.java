@@ -126,6 +126,11 @@ final class Meters {
         return distribution(name, help, SIZES, labels);
     }
 
+    /** For a share of a limit. */
+    Distribution ratio(String name, String help, String... labels) {
+        return distribution(name, help, List.of(0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 1.0, 1.5, 2.0), labels);
+    }
+
     private static final List<Double> SIZES = List.of(
             1024d,
             2048d,

@@ -9,17 +9,19 @@ import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.OutgoingActorStreams;
 import dev.inlay.protocol.internal.peer.Actor;
 import dev.inlay.protocol.internal.peer.Reminder;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Calls actors in other instances by Dapr's {@code CallActor} and {@code CallActorReminder}. */
+/** Calls actors in other instances by Dapr's {@code CallActor}, {@code CallActorStream} and {@code CallActorReminder}. */
 @InternalApi
-public final class RemoteActors implements OutgoingActorCalls {
+public final class RemoteActors implements OutgoingActorCalls, OutgoingActorStreams {
 
     private final AppIdentity self;
     private final PeerTransport transport;
@@ -49,6 +51,24 @@ public final class RemoteActors implements OutgoingActorCalls {
                             .build(),
                     json);
         });
+    }
+
+    @Override
+    public Flux<InvokeResponse> stream(
+            PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+        return Flux.defer(() -> ReactiveCalls.stream(
+                        channel(address, appId),
+                        ServiceInvocationGrpc.getCallActorStreamMethod(),
+                        RequestEnvelope.withData(request, new byte[0]).toBuilder()
+                                .setActor(Actor.newBuilder().setActorType(type).setActorId(id))
+                                .build()))
+                .onBackpressureLatest()
+                .onErrorMap(StatusRuntimeException.class, error -> PeerException.of(Status.fromThrowable(error)))
+                .map(envelope -> ResponseEnvelope.read(
+                        envelope,
+                        MessageBody.of(
+                                envelope.getMessage().getData().getValue().toByteArray()),
+                        json));
     }
 
     @Override

@@ -4,9 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.identity.SpiffeId;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.ActorStatusException;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.Actor;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
@@ -18,6 +21,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
@@ -65,20 +69,49 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
 
     @Override
     public void callActor(InternalInvokeRequest envelope, StreamObserver<InternalInvokeResponse> caller) {
+        InvokeRequest request = actorRequest(envelope, caller);
+        if (request != null) {
+            Actor actor = envelope.getActor();
+            respond(
+                    actors.invoke(actor.getActorType(), actor.getActorId(), request)
+                            .flatMap(this::toMessage),
+                    ServiceInvocationService::actorFailure,
+                    caller);
+        }
+    }
+
+    @Override
+    public void callActorStream(InternalInvokeRequest envelope, StreamObserver<InternalInvokeResponse> caller) {
+        if (!(actors instanceof RuntimeActorCalls runtime)) {
+            super.callActorStream(envelope, caller);
+            return;
+        }
+        InvokeRequest request = actorRequest(envelope, caller);
+        if (request != null) {
+            Actor actor = envelope.getActor();
+            ResponseStream.send(
+                    runtime.stream(actor.getActorType(), actor.getActorId(), request)
+                            .concatMap(this::toMessage, 0),
+                    ServiceInvocationService::actorFailure,
+                    (ServerCallStreamObserver<InternalInvokeResponse>) caller);
+        }
+    }
+
+    /** Null if the call has been rejected. */
+    private @Nullable InvokeRequest actorRequest(InternalInvokeRequest envelope, StreamObserver<?> caller) {
         if (!envelope.hasMessage() || !envelope.hasActor()) {
             caller.onError(Status.INVALID_ARGUMENT
                     .withDescription("the request has no message or no actor")
                     .asRuntimeException());
-            return;
+            return null;
         }
         ByteString data = envelope.getMessage().getData().getValue();
-        InvokeRequest request = application.authenticated(
-                AccessControlInterceptor.caller(), envelope, MessageBody.of(data.toByteArray()));
-        Actor actor = envelope.getActor();
-        respond(
-                actors.invoke(actor.getActorType(), actor.getActorId(), request).flatMap(this::toMessage),
-                ServiceInvocationService::actorFailure,
-                caller);
+        SpiffeId identity = AccessControlInterceptor.caller();
+        InvokeRequest request = application.authenticated(identity, envelope, MessageBody.of(data.toByteArray()));
+        // The access policies of workflows must not believe what a caller says about itself.
+        return identity == null && envelope.getActor().getActorType().startsWith(RuntimeActorCalls.TYPE_PREFIX)
+                ? request.withHeaders(CallerHeaders.removeFrom(request.headers()))
+                : request;
     }
 
     @Override
@@ -89,14 +122,17 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
                 reminder.getName(),
                 reminder.getData().getTypeUrl(),
                 reminder.getData().getValue().toByteArray());
-        respond(
-                actors.remind(due).thenReturn(Empty.getDefaultInstance()),
-                ServiceInvocationService::actorFailure,
-                caller);
+        Mono<Void> delivered = actors instanceof RuntimeActorCalls runtime
+                ? runtime.remind(due, AccessControlInterceptor.callerApp())
+                : actors.remind(due);
+        respond(delivered.thenReturn(Empty.getDefaultInstance()), ServiceInvocationService::actorFailure, caller);
     }
 
     /** Dapr's instances recognize some failures by their texts. */
     private static Status actorFailure(Throwable error) {
+        if (error.getCause() instanceof ActorStatusException refused) {
+            return refused.status();
+        }
         Status status = error instanceof InlayException known
                 ? Status.fromCodeValue(known.grpcStatus().number())
                 : Status.INTERNAL;

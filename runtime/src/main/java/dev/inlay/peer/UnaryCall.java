@@ -5,6 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
+import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.InternalInvokeResponse;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
@@ -22,10 +23,12 @@ import reactor.core.publisher.MonoSink;
 final class UnaryCall extends ClientCall.Listener<InternalInvokeResponse> {
 
     private final JsonCodec json;
+    private final boolean mayBeEmpty;
     private final MonoSink<InvokeResponse> sink;
     private @Nullable InternalInvokeResponse received;
 
-    private UnaryCall(JsonCodec json, MonoSink<InvokeResponse> sink) {
+    private UnaryCall(JsonCodec json, boolean mayBeEmpty, MonoSink<InvokeResponse> sink) {
+        this.mayBeEmpty = mayBeEmpty;
         this.json = json;
         this.sink = sink;
     }
@@ -49,7 +52,9 @@ final class UnaryCall extends ClientCall.Listener<InternalInvokeResponse> {
             ClientCall<InternalInvokeRequest, InternalInvokeResponse> call =
                     channel.newCall(method, CallOptions.DEFAULT);
             sink.onCancel(() -> call.cancel("the caller cancelled the call", null));
-            call.start(new UnaryCall(json, sink), new Metadata());
+            // The actor of an activity in daprd replies with an empty message.
+            boolean mayBeEmpty = request.getActor().getActorType().startsWith(RuntimeActorCalls.TYPE_PREFIX);
+            call.start(new UnaryCall(json, mayBeEmpty, sink), new Metadata());
             call.request(2);
             call.sendMessage(request);
             call.halfClose();
@@ -66,7 +71,7 @@ final class UnaryCall extends ClientCall.Listener<InternalInvokeResponse> {
         InternalInvokeResponse envelope = received;
         if (!status.isOk()) {
             sink.error(PeerException.of(TargetApp.asSeenByCaller(status)));
-        } else if (envelope == null || !envelope.hasStatus()) {
+        } else if (envelope == null || !(envelope.hasStatus() || mayBeEmpty)) {
             sink.error(PeerException.protocol(ProtocolViolationException.incompleteResponse()));
         } else {
             ByteString data = envelope.getMessage().getData().getValue();

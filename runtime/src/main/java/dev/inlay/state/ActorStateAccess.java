@@ -64,6 +64,16 @@ public final class ActorStateAccess {
         });
     }
 
+    /** Asks the store what it can do, when it is ready. */
+    public <T> Mono<T> ask(Function<StateStore, T> question) {
+        return Mono.defer(() -> {
+            ComponentHandle<StateStore> handle = store.find();
+            return handle == null
+                    ? Mono.error(InlayException.of(ActorError.NO_STATE_STORE))
+                    : handle.whenReady().map(question);
+        });
+    }
+
     private static Map<String, StoredValue> decryptKnown(Map<String, StoredValue> values, ValueCipher cipher) {
         Map<String, StoredValue> plain = new HashMap<>(values);
         plain.replaceAll((key, stored) -> new StoredValue(

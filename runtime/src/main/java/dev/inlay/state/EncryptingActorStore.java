@@ -31,6 +31,10 @@ final class EncryptingActorStore extends EncryptingStateStore {
 
     @Override
     public Mono<Void> transactFenced(String fence, List<StoreOperation> operations, List<ExpectedValue> expected) {
-        return Mono.defer(() -> store.transactFenced(fence, encrypt(operations), expected));
+        // The store cannot compare an encrypted value. It is only expected to detect daprd, which could not read it.
+        List<ExpectedValue> comparable = expected.stream()
+                .filter(each -> each.value() == null || each.key().equals(fence))
+                .toList();
+        return Mono.defer(() -> store.transactFenced(fence, encrypt(operations), comparable));
     }
 }

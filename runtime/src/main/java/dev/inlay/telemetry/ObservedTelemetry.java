@@ -5,6 +5,7 @@ import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.telemetry.internal.WorkflowTelemetry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 import io.micrometer.observation.ObservationRegistry;
@@ -131,6 +132,9 @@ public final class ObservedTelemetry implements Telemetry {
             String actorId,
             InvokeRequest request,
             Function<InvokeRequest, Mono<InvokeResponse>> call) {
+        if (isOfWorkflows(actorType)) {
+            return call.apply(request);
+        }
         return Mono.deferContextual(view -> {
             var context = new ActorClientObservationContext(actorType, actorId, request, parent(view) != null);
             return sent(start(actorClientConvention, context, view), context, call);
@@ -143,6 +147,9 @@ public final class ObservedTelemetry implements Telemetry {
             String actorId,
             InvokeRequest request,
             Function<InvokeRequest, Mono<InvokeResponse>> call) {
+        if (isOfWorkflows(actorType)) {
+            return call.apply(request);
+        }
         return Mono.deferContextual(view -> {
             var context = new ActorServerObservationContext(actorType, actorId, request);
             return received(start(actorServerConvention, context, view), context, call);
@@ -157,12 +164,27 @@ public final class ObservedTelemetry implements Telemetry {
             String name,
             MessageHeaders headers,
             Function<MessageHeaders, Mono<T>> call) {
+        if (isOfWorkflows(actorType)) {
+            return call.apply(headers);
+        }
         return Mono.deferContextual(view -> {
             var context = new ActorTriggerObservationContext(actorType, actorId, kind, name);
             Observation started = start(actorTriggerConvention, context, view);
             return observe(started, () -> call.apply(withSpan(headers, started)), value -> {});
         });
     }
+
+    /** Workflows have spans of their own. Those of their actors would bury them, and begin a trace for each step. */
+    private static boolean isOfWorkflows(String actorType) {
+        return actorType.startsWith("dapr.internal.");
+    }
+
+    @Override
+    public ActorListener actorListener() {
+        return new WorkflowTracing(propagator);
+    }
+
+    private record WorkflowTracing(Propagator propagator) implements WorkflowTelemetry {}
 
     @Override
     public Mono<InvokeResponse> observeHttpApi(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** A state store in memory that several runtimes can share. */
-final class SharedStateStore implements StateStore, ComponentFactory {
+public final class SharedStateStore implements StateStore, ComponentFactory {
 
     private final Map<String, StoredValue> values = new ConcurrentHashMap<>();
     private long writes;

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param placement who places actors
  * @param placementTimeout how long a step of a change of placement may take
  * @param scheduler who keeps jobs and reminders
+ * @param writesDaprReminders whether daprd can continue the workflows of this sidecar
  * @param reloadPeriod the interval at which manifests are read again, in addition to watching them
  */
 record SidecarOptions(
@@ -36,6 +37,7 @@ record SidecarOptions(
         ServiceAddresses placement,
         Duration placementTimeout,
         ServiceAddresses scheduler,
+        boolean writesDaprReminders,
         Duration reloadPeriod,
         ShutdownLimits shutdown) {
 

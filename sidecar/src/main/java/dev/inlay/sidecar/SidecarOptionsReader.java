@@ -100,6 +100,7 @@ final class SidecarOptionsReader {
                 ServiceAddresses.parse(flags.text("placement-host-address")),
                 flags.duration("actors-disseminate-timeout"),
                 scheduler(),
+                flags.isEnabled("workflows-dapr-reminders"),
                 reloadPeriod(),
                 shutdown);
     }

@@ -24,6 +24,7 @@ import dev.inlay.middleware.Pipelines;
 import dev.inlay.operator.ControlPlaneSettings;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.LazyWorkflows;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -91,6 +92,7 @@ record SidecarParts(
                 .metrics(observability.metrics())
                 .build();
         runtime.client(BindingRegistry.class).probeTimeout(options.bindingProbeTimeout());
+        runtime.client(LazyWorkflows.class).writeDaprReminders(options.writesDaprReminders());
         ApiBackend backend = runtime.api(context.shutdown);
         Pipelines pipelines = Pipelines.of(configuration.manifest(), backend.components());
         ApiServers heads = ApiServers.of(

@@ -10,21 +10,6 @@ import java.util.stream.Stream;
 
 /** The building blocks of Dapr that Inlay lacks, and the names by which their use shows in source and build files. */
 enum MissingBlock {
-    WORKFLOW(
-            "workflows",
-            "Keep Dapr's daprd for this application, or use actors with reminders, or jobs",
-            "io.dapr.workflows",
-            "dapr-sdk-workflows",
-            "Dapr.Workflow",
-            "DaprWorkflowClient",
-            "dapr.ext.workflow",
-            "dapr-ext-workflow",
-            "dapr_agents",
-            "dapr/go-sdk/workflow",
-            "dapr/durabletask-go/workflow",
-            "/v1.0/workflows/",
-            "/v1.0-alpha1/workflows/",
-            "/v1.0-beta1/workflows/"),
     CONVERSATION(
             "the conversation API",
             "Keep Dapr's daprd for this application, or call the model with its own client",

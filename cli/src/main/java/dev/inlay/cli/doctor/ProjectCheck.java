@@ -58,7 +58,7 @@ final class ProjectCheck {
         findings.add(isValid(all) ? Finding.good(subject + ", accepted") : Finding.error(subject + ", refused"));
         all.forEach(this::addReasons);
         set.manifests().stream()
-                .filter(manifest -> Set.of("MCPServer", "WorkflowAccessPolicy").contains(manifest.kind()))
+                .filter(manifest -> manifest.kind().equals("MCPServer"))
                 .forEach(manifest -> findings.add(new Finding(
                         Level.WARNING,
                         project.relative(manifest.file()) + ": Inlay ignores the kind " + manifest.kind(),

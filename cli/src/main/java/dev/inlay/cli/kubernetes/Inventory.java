@@ -101,7 +101,8 @@ final class Inventory {
                         .getLog());
     }
 
-    private List<Pod> pods(String namespace) {
+    /** The pods with a sidecar or an embedded runtime. */
+    List<Pod> pods(String namespace) {
         var pods = cluster.client().pods();
         return (namespace.isEmpty() ? pods.inAnyNamespace() : pods.inNamespace(namespace))
                 .list().getItems().stream()

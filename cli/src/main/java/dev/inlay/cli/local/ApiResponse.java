@@ -1,4 +1,4 @@
 package dev.inlay.cli.local;
 
 /** What the API of an application has answered. */
-record ApiResponse(int statusCode, String body) {}
+public record ApiResponse(int statusCode, String body) {}

@@ -38,14 +38,19 @@ public final class LocalApplications {
                 .toList();
     }
 
-    /** What to do if an application is not running: the id that was probably meant, or those that are running. */
-    public String hint(String appId) {
-        List<String> running = runs().stream()
+    /** The ids of the running applications, sorted. */
+    public List<String> appIds() {
+        return runs().stream()
                 .flatMap(run -> run.apps().stream())
                 .map(RegisteredApp::appId)
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** What to do if an application is not running: the id that was probably meant, or those that are running. */
+    public String hint(String appId) {
+        List<String> running = appIds();
         if (running.isEmpty()) {
             return "(nothing is running; to start applications: inlay run)";
         }

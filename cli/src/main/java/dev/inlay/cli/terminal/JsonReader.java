@@ -30,6 +30,15 @@ public final class JsonReader {
         }
     }
 
+    /** Whether the text is exactly one JSON value. */
+    public static boolean isValue(String text) {
+        try (JsonParser json = FACTORY.createParser(text)) {
+            return json.nextToken() != null && json.skipChildren().nextToken() == null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Reads the value that begins at the current token. The parser limits the depth. */
     private static @Nullable Object read(JsonParser json) throws IOException {
         return switch (json.currentToken()) {

@@ -28,6 +28,11 @@ public enum OutputFormat {
         lines.forEach(terminal.out()::println);
     }
 
+    /** Prints objects as YAML or else as JSON, with their keys as they are. */
+    public void printObjects(Terminal terminal, List<Map<String, Object>> objects) {
+        (this == yaml ? yamlLines(objects) : List.of(Json.write(objects))).forEach(terminal.out()::println);
+    }
+
     /** Scalars of JSON mean the same in YAML. */
     private static List<String> yamlLines(List<Map<String, Object>> rows) {
         List<String> lines = new ArrayList<>();

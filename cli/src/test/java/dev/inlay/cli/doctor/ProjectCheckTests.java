@@ -30,18 +30,18 @@ class ProjectCheckTests {
                 - {appDirPath: shipping/target, appID: shipping}
                 """);
         manifest("components/store.YAML", "Component", "store", "billing");
-        write("orders/app.py", "import dapr");
-        write("shipping/app.py", "import dapr.ext.workflow");
-        write("orders/node_modules/sdk/index.js", "DaprWorkflowClient");
+        write("orders/app.py", "import dapr.ext.workflow");
+        write("shipping/app.py", "client.converse_alpha2(request)");
+        write("orders/node_modules/sdk/index.js", "ConverseAlpha2");
 
         assertThat(findings())
                 .containsExactly(
                         "ERROR components: 1 manifest, refused",
                         "ERROR not for billing",
-                        "ERROR Inlay does not have workflows, used in shipping/app.py",
+                        "ERROR Inlay does not have the conversation API, used in shipping/app.py",
                         "GOOD orders of dapr.yaml runs",
                         "ERROR billing of dapr.yaml does not run: its manifests are refused",
-                        "ERROR shipping of dapr.yaml does not run: its folder uses workflows");
+                        "ERROR shipping of dapr.yaml does not run: its folder uses the conversation API");
         assertThat(requests).noneMatch(Validator.Request::kubernetes);
     }
 
@@ -116,12 +116,12 @@ class ProjectCheckTests {
     @Test
     void applicationsThatShareAFolderAreNotRefusedForTheCodeOfOne() throws IOException {
         write("dapr.yaml", "{version: 1, apps: [{appDirPath: ., appID: mailer}, {appDirPath: ., appID: shipping}]}");
-        write("shipping/app.py", "import dapr.ext.workflow");
+        write("shipping/app.py", "client.converse_alpha2(request)");
 
         assertThat(findings())
                 .contains(
-                        "ERROR Inlay does not have workflows, used in shipping/app.py",
-                        "UNCHECKED mailer of dapr.yaml may run: its folder uses workflows, but other applications share the folder")
+                        "ERROR Inlay does not have the conversation API, used in shipping/app.py",
+                        "UNCHECKED mailer of dapr.yaml may run: its folder uses the conversation API, but other applications share the folder")
                 .noneMatch(finding -> finding.contains("does not run"));
     }
 
@@ -146,9 +146,10 @@ class ProjectCheckTests {
                     folder.resolve("dapr.yaml"),
                     "\uFEFFversion: 1\r\napps: [{appDirPath: ., appID: orders}]\r\n",
                     charset);
-            Files.writeString(folder.resolve("requirements.txt"), "\uFEFFdapr-ext-workflow\r\n", charset);
+            Files.writeString(folder.resolve("app.cs"), "\uFEFFusing Dapr.AI;\r\n", charset);
 
-            assertThat(findings()).contains("ERROR orders of dapr.yaml does not run: its folder uses workflows");
+            assertThat(findings())
+                    .contains("ERROR orders of dapr.yaml does not run: its folder uses the conversation API");
         }
     }
 

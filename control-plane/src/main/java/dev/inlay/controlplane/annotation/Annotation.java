@@ -81,6 +81,9 @@ public enum Annotation {
     /** How long a pod that is deleted keeps accepting calls. */
     SHUTDOWN_DELAY_SECONDS("inlay.dev/shutdown-delay-seconds", "5"),
 
+    /** Whether a sidecar writes the reminders that daprd needs to continue its workflows. */
+    WORKFLOWS_DAPR_REMINDERS("inlay.dev/workflows-dapr-reminders", "true"),
+
     /** {@code embedded} if the application contains the runtime: the pod then gets no sidecar. */
     RUNTIME("inlay.dev/runtime", "sidecar");
 

@@ -120,6 +120,10 @@ final class SidecarArguments {
             optionIfNotEmpty("--scheduler-host-address", settings.addresses().scheduler());
         }
         textIfPresent("--disable-init-endpoints", Annotation.DISABLE_INIT_ENDPOINTS);
+        // Left out by default, because Dapr's image does not know the flag.
+        if (!annotations.isOn(Annotation.WORKFLOWS_DAPR_REMINDERS)) {
+            arguments.add("--workflows-dapr-reminders=false");
+        }
     }
 
     /** Addresses in annotations are often quoted twice. */

@@ -98,6 +98,13 @@ class PodTrafficTests {
     }
 
     @Test
+    void theFlagForFastWorkflowsIsPassedOnlyOnRequest() {
+        assertThat(inject(PLAIN, Map.of()).toString()).doesNotContain("--workflows-dapr-reminders");
+        PodSpec pod = inject(PLAIN, Map.of("inlay.dev/workflows-dapr-reminders", "false"));
+        assertThat(pod.toString()).contains("--workflows-dapr-reminders=false");
+    }
+
+    @Test
     void theAnnotationSetsTheDelayAndKeepsTheHooksOfThePod() {
         PodSpec pod = inject(OWN_HOOK, Map.of("inlay.dev/shutdown-delay-seconds", "30"));
 

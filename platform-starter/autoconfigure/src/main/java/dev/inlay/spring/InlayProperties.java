@@ -49,6 +49,7 @@ import org.springframework.util.unit.DataSize;
  *     settings, or standard for Inlay's own. If it is set, what the other has written is read as well. Defaults to
  *     application if the application has a mapper or a web stack of its own, otherwise to standard.
  * @param cluster Settings of the cluster that several instances form through their database, without a control plane.
+ * @param workflows Settings of workflows.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -75,7 +76,8 @@ public record InlayProperties(
         @DefaultValue("2s") Duration healthTimeout,
         @DefaultValue("0s") Duration shutdownDelay,
         @Nullable Mapper jsonMapper,
-        @DefaultValue Cluster cluster) {
+        @DefaultValue Cluster cluster,
+        @DefaultValue Workflows workflows) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -86,6 +88,60 @@ public record InlayProperties(
         APPLICATION,
         /** Inlay's own, see {@link dev.inlay.codec.JsonCodec#standard()}. */
         STANDARD
+    }
+
+    /** Properties with the default settings of workflows. */
+    public InlayProperties(
+            boolean enabled,
+            boolean isolated,
+            @Nullable String appId,
+            @Nullable String namespace,
+            List<String> resourcesPaths,
+            List<String> configPaths,
+            Map<String, Component> components,
+            State state,
+            Pubsub pubsub,
+            Invoke invoke,
+            Actors actors,
+            Outbox outbox,
+            Inbox inbox,
+            @Nullable NameResolution nameResolution,
+            @Nullable Integer internalGrpcPort,
+            @Nullable String hostAddress,
+            Api api,
+            Kubernetes kubernetes,
+            DataSize maxBodySize,
+            Duration shutdownGrace,
+            Duration healthTimeout,
+            Duration shutdownDelay,
+            @Nullable Mapper jsonMapper,
+            Cluster cluster) {
+        this(
+                enabled,
+                isolated,
+                appId,
+                namespace,
+                resourcesPaths,
+                configPaths,
+                components,
+                state,
+                pubsub,
+                invoke,
+                actors,
+                outbox,
+                inbox,
+                nameResolution,
+                internalGrpcPort,
+                hostAddress,
+                api,
+                kubernetes,
+                maxBodySize,
+                shutdownGrace,
+                healthTimeout,
+                shutdownDelay,
+                jsonMapper,
+                cluster,
+                new Workflows(false));
     }
 
     /** Properties without a cluster. */
@@ -578,4 +634,12 @@ public record InlayProperties(
             @Nullable String type,
             @DefaultValue("v1") String version,
             @DefaultValue Map<String, String> configuration) {}
+
+    /**
+     * Settings of workflows.
+     *
+     * @param daprReminders Whether to write the reminders that Dapr's sidecar needs to continue a workflow. Enable it while
+     *     daprd runs workflows of the same app id, or may take them over. Workflows are slower with it.
+     */
+    public record Workflows(@DefaultValue("false") boolean daprReminders) {}
 }

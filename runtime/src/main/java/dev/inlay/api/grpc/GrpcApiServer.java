@@ -6,7 +6,6 @@ import dev.inlay.api.ApiOptions;
 import dev.inlay.api.ApiRules;
 import dev.inlay.api.ApiServer;
 import dev.inlay.api.CallLogging;
-import dev.inlay.peer.GrpcProxy;
 import dev.inlay.peer.GrpcServer;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
@@ -40,7 +39,7 @@ public final class GrpcApiServer implements ApiServer {
     private final ApiOptions options;
     private final String appId;
     private final LoopResources loops;
-    private final GrpcProxy proxy;
+    private final FallbackServices fallback;
     private final DaprServiceBuilder methods;
     private final List<ServerInterceptor> interceptors;
     private final Telemetry telemetry;
@@ -52,7 +51,7 @@ public final class GrpcApiServer implements ApiServer {
         this.options = builder.options;
         this.appId = builder.backend.app().appId();
         this.loops = builder.loops;
-        this.proxy = builder.backend.proxy();
+        this.fallback = new FallbackServices(builder.backend);
         this.methods = DaprService.methods(builder.backend);
         this.telemetry = builder.backend.telemetry();
         this.time = builder.time;
@@ -124,7 +123,7 @@ public final class GrpcApiServer implements ApiServer {
         for (int i = interceptors.size() - 1; i >= 0; i--) {
             server.intercept(interceptors.get(i));
         }
-        server.addService(methods.service()).fallbackHandlerRegistry(new MissingServices(proxy));
+        server.addService(methods.service()).fallbackHandlerRegistry(fallback);
     }
 
     @Override

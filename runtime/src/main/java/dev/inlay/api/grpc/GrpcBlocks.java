@@ -20,7 +20,7 @@ final class GrpcBlocks {
                 new CryptoMethods(backend),
                 new ActorMethods(backend),
                 new JobMethods(backend),
-                new WorkflowMethods(),
+                new WorkflowMethods(backend),
                 new ConversationMethods());
     }
 }

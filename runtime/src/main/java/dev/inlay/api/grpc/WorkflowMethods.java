@@ -1,41 +1,109 @@
 package dev.inlay.api.grpc;
 
-import dev.inlay.api.internal.MissingFeature;
-import dev.inlay.error.InlayException;
+import com.google.protobuf.Empty;
+import dev.inlay.api.ApiBackend;
+import dev.inlay.api.internal.WorkflowCalls;
 import dev.inlay.protocol.internal.api.DaprGrpc;
 import dev.inlay.protocol.internal.api.DaprMetadataProtos.GetMetadataResponse;
 import dev.inlay.protocol.internal.api.DaprMetadataProtos.MetadataWorkflows;
-import java.util.function.Supplier;
+import dev.inlay.protocol.internal.api.DaprWorkflowProtos.GetWorkflowRequest;
+import dev.inlay.protocol.internal.api.DaprWorkflowProtos.GetWorkflowResponse;
+import dev.inlay.protocol.internal.api.DaprWorkflowProtos.RaiseEventWorkflowRequest;
+import dev.inlay.protocol.internal.api.DaprWorkflowProtos.StartWorkflowRequest;
+import dev.inlay.protocol.internal.api.DaprWorkflowProtos.StartWorkflowResponse;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCallHandler;
+import reactor.core.publisher.Mono;
 
-/** The methods for workflows, which are not supported yet. */
+/** The methods of the service {@code Dapr} for workflows. Workflow SDKs use {@link TaskHubService} instead. */
 final class WorkflowMethods implements GrpcBlock {
 
-    private final MissingFeature missing = new MissingFeature("workflows");
+    private static final ApiGroup ALPHA = new ApiGroup("workflows", "v1.0-alpha1");
+    private static final ApiGroup BETA = new ApiGroup("workflows", "v1.0-beta1");
+
+    private final LazyWorkflows block;
+
+    WorkflowMethods(ApiBackend backend) {
+        this.block = backend.client(LazyWorkflows.class);
+    }
 
     @Override
     public void addTo(DaprServiceBuilder methods, UnaryHandlers handlers) {
-        NotConfigured notConfigured = new NotConfigured(methods, handlers);
-        Supplier<InlayException> error = missing::unimplemented;
-        ApiGroup alpha = new ApiGroup("workflows", "v1.0-alpha1");
-        notConfigured.add(alpha, DaprGrpc.getStartWorkflowAlpha1Method(), error);
-        notConfigured.add(alpha, DaprGrpc.getGetWorkflowAlpha1Method(), error);
-        notConfigured.add(alpha, DaprGrpc.getPurgeWorkflowAlpha1Method(), error);
-        notConfigured.add(alpha, DaprGrpc.getTerminateWorkflowAlpha1Method(), error);
-        notConfigured.add(alpha, DaprGrpc.getPauseWorkflowAlpha1Method(), error);
-        notConfigured.add(alpha, DaprGrpc.getResumeWorkflowAlpha1Method(), error);
-        notConfigured.add(alpha, DaprGrpc.getRaiseEventWorkflowAlpha1Method(), error);
-        ApiGroup beta = new ApiGroup("workflows", "v1.0-beta1");
-        notConfigured.add(beta, DaprGrpc.getStartWorkflowBeta1Method(), error);
-        notConfigured.add(beta, DaprGrpc.getGetWorkflowBeta1Method(), error);
-        notConfigured.add(beta, DaprGrpc.getPurgeWorkflowBeta1Method(), error);
-        notConfigured.add(beta, DaprGrpc.getTerminateWorkflowBeta1Method(), error);
-        notConfigured.add(beta, DaprGrpc.getPauseWorkflowBeta1Method(), error);
-        notConfigured.add(beta, DaprGrpc.getResumeWorkflowBeta1Method(), error);
-        notConfigured.add(beta, DaprGrpc.getRaiseEventWorkflowBeta1Method(), error);
+        add(
+                methods,
+                DaprGrpc.getStartWorkflowAlpha1Method(),
+                DaprGrpc.getStartWorkflowBeta1Method(),
+                handlers.of(this::start));
+        add(
+                methods,
+                DaprGrpc.getGetWorkflowAlpha1Method(),
+                DaprGrpc.getGetWorkflowBeta1Method(),
+                handlers.of(this::get));
+        add(
+                methods,
+                DaprGrpc.getPurgeWorkflowAlpha1Method(),
+                DaprGrpc.getPurgeWorkflowBeta1Method(),
+                handlers.of(request -> done(WorkflowCalls.purge(block, request.getInstanceId()))));
+        add(
+                methods,
+                DaprGrpc.getTerminateWorkflowAlpha1Method(),
+                DaprGrpc.getTerminateWorkflowBeta1Method(),
+                handlers.of(request -> done(WorkflowCalls.terminate(block, request.getInstanceId()))));
+        add(
+                methods,
+                DaprGrpc.getPauseWorkflowAlpha1Method(),
+                DaprGrpc.getPauseWorkflowBeta1Method(),
+                handlers.of(request -> done(WorkflowCalls.pause(block, request.getInstanceId()))));
+        add(
+                methods,
+                DaprGrpc.getResumeWorkflowAlpha1Method(),
+                DaprGrpc.getResumeWorkflowBeta1Method(),
+                handlers.of(request -> done(WorkflowCalls.resume(block, request.getInstanceId()))));
+        add(
+                methods,
+                DaprGrpc.getRaiseEventWorkflowAlpha1Method(),
+                DaprGrpc.getRaiseEventWorkflowBeta1Method(),
+                handlers.of(this::raise));
+    }
+
+    private static <Q, A> void add(
+            DaprServiceBuilder methods,
+            MethodDescriptor<Q, A> alpha,
+            MethodDescriptor<Q, A> beta,
+            ServerCallHandler<Q, A> handler) {
+        methods.add(ALPHA, alpha, handler).add(BETA, beta, handler);
+    }
+
+    private Mono<StartWorkflowResponse> start(StartWorkflowRequest request) {
+        return WorkflowCalls.start(
+                        block,
+                        request.getWorkflowName(),
+                        request.getInstanceId(),
+                        request.getInput(),
+                        request.getOptionsMap())
+                .map(id -> StartWorkflowResponse.newBuilder().setInstanceId(id).build());
+    }
+
+    /** An unknown instance is no error in Dapr: the response has only the id. */
+    private Mono<GetWorkflowResponse> get(GetWorkflowRequest request) {
+        return WorkflowCalls.get(block, request.getInstanceId())
+                .defaultIfEmpty(GetWorkflowResponse.newBuilder()
+                        .setInstanceId(request.getInstanceId())
+                        .build());
+    }
+
+    private Mono<Empty> raise(RaiseEventWorkflowRequest request) {
+        return done(
+                WorkflowCalls.raise(block, request.getInstanceId(), request.getEventName(), request.getEventData()));
+    }
+
+    private static Mono<Empty> done(Mono<Void> change) {
+        return change.thenReturn(Empty.getDefaultInstance());
     }
 
     @Override
     public void addMetadata(GetMetadataResponse.Builder response) {
-        response.setWorkflows(MetadataWorkflows.getDefaultInstance());
+        response.setWorkflows(MetadataWorkflows.newBuilder().setConnectedWorkers(block.workers()));
     }
 }

@@ -22,7 +22,9 @@ final class HttpBlocks {
                 new ActorEndpoints(backend),
                 new JobEndpoints(backend),
                 new FailedTriggerEndpoints(backend),
-                new WorkflowEndpoints(),
+                new WorkflowEndpoints(backend),
+                new WorkflowSearchEndpoints(backend),
+                new WorkflowAdminEndpoints(backend),
                 new ConversationEndpoints());
     }
 }

@@ -1,37 +1,133 @@
 package dev.inlay.api.http;
 
-import dev.inlay.api.internal.MissingFeature;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import dev.inlay.api.ApiBackend;
+import dev.inlay.api.internal.WorkflowCalls;
+import dev.inlay.error.CommonError;
+import dev.inlay.error.InlayException;
+import dev.inlay.error.WorkflowError;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.protocol.internal.api.DaprWorkflowProtos.GetWorkflowResponse;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import reactor.core.publisher.Mono;
 
-/** The routes for workflows, which are not supported yet. */
+/** Dapr's routes for workflows. The name of the component in their paths has no meaning. */
 final class WorkflowEndpoints implements HttpBlock {
 
-    private final MissingFeature missing = new MissingFeature("workflows");
-
     private static final List<String> VERSIONS = List.of("v1.0-alpha1", "v1.0-beta1", "v1.0");
+    private static final String ID = "instanceID";
+    private static final int ACCEPTED = 202;
+
+    private final LazyWorkflows block;
+
+    WorkflowEndpoints(ApiBackend backend) {
+        this.block = backend.client(LazyWorkflows.class);
+    }
 
     @Override
     public List<Route> routes() {
         List<Route> routes = new ArrayList<>();
-        Endpoint notConfigured = NotConfigured.reject(call -> missing.unimplemented());
-        Endpoint notConfiguredAfterRead =
-                NotConfigured.rejectAfterRead(NotConfigured.Body.PROTO, (call, fields) -> missing.unimplemented());
         for (String version : VERSIONS) {
             String workflow = version + "/workflows/{workflowComponent}/";
             String instance = workflow + "{instanceID}";
-            routes.add(Route.of("GetWorkflow", "GET", instance, notConfigured));
-            routes.add(Route.of("RaiseEventWorkflow", "POST", instance + "/raiseEvent/{eventName}", notConfigured));
-            routes.add(Route.of("StartWorkflow", "POST", workflow + "{workflowName}/start", notConfigured));
-            for (String change : List.of("Pause", "Resume", "Terminate", "Purge")) {
-                routes.add(Route.of(
-                        change + "Workflow",
-                        "POST",
-                        instance + "/" + change.toLowerCase(Locale.ROOT),
-                        notConfiguredAfterRead));
-            }
+            routes.add(Route.of("GetWorkflow", "GET", instance, this::get));
+            routes.add(Route.of("RaiseEventWorkflow", "POST", instance + "/raiseEvent/{eventName}", this::raise));
+            routes.add(Route.of("StartWorkflow", "POST", workflow + "{workflowName}/start", this::start));
+            routes.add(Route.of("PauseWorkflow", "POST", instance + "/pause", this::pause));
+            routes.add(Route.of("ResumeWorkflow", "POST", instance + "/resume", this::resume));
+            routes.add(Route.of("TerminateWorkflow", "POST", instance + "/terminate", this::terminate));
+            routes.add(Route.of("PurgeWorkflow", "POST", instance + "/purge", this::purge));
         }
         return routes;
+    }
+
+    private Mono<InvokeResponse> start(Call call) {
+        String requestedId = Objects.requireNonNullElse(call.query(ID), "");
+        return payload(call)
+                .flatMap(input ->
+                        WorkflowCalls.start(block, call.parameter("workflowName"), requestedId, input, Map.of()))
+                .map(id -> Responses.json(ACCEPTED, Json.write(json -> Json.writeStrings(json, Map.of(ID, id)))));
+    }
+
+    private Mono<InvokeResponse> raise(Call call) {
+        return accepted(payload(call)
+                .flatMap(data -> WorkflowCalls.raise(block, call.parameter(ID), call.parameter("eventName"), data)));
+    }
+
+    private static Mono<ByteString> payload(Call call) {
+        return RequestBodies.bytes(call.request(), CommonError.BODY_READ).map(ByteString::copyFrom);
+    }
+
+    private Mono<InvokeResponse> pause(Call call) {
+        return change(call, WorkflowCalls.pause(block, call.parameter(ID)));
+    }
+
+    private Mono<InvokeResponse> resume(Call call) {
+        return change(call, WorkflowCalls.resume(block, call.parameter(ID)));
+    }
+
+    private Mono<InvokeResponse> terminate(Call call) {
+        return change(call, WorkflowCalls.terminate(block, call.parameter(ID)));
+    }
+
+    private Mono<InvokeResponse> purge(Call call) {
+        return change(call, WorkflowCalls.purge(block, call.parameter(ID)));
+    }
+
+    /** The body has no meaning, but Dapr accepts only an object or nothing. */
+    private static Mono<InvokeResponse> change(Call call, Mono<Void> change) {
+        return accepted(RequestBodies.bytes(call.request(), CommonError.BODY_READ)
+                .map(NotConfigured.Body.PROTO::read)
+                .then(change));
+    }
+
+    private static Mono<InvokeResponse> accepted(Mono<Void> change) {
+        return change.then(Mono.fromSupplier(() -> Responses.json(ACCEPTED, "{}".getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private Mono<InvokeResponse> get(Call call) {
+        call.request().body().release();
+        String id = call.parameter(ID);
+        return WorkflowCalls.get(block, id)
+                .switchIfEmpty(Mono.error(() -> InlayException.of(WorkflowError.INSTANCE_NOT_FOUND, id)))
+                .map(status -> Responses.json(200, Json.write(json -> write(json, status))));
+    }
+
+    private static void write(JsonGenerator json, GetWorkflowResponse status) throws IOException {
+        json.writeStartObject();
+        json.writeStringField(ID, status.getInstanceId());
+        json.writeStringField("workflowName", status.getWorkflowName());
+        json.writeStringField("createdAt", format(status.getCreatedAt()));
+        json.writeStringField("lastUpdatedAt", format(status.getLastUpdatedAt()));
+        json.writeStringField("runtimeStatus", status.getRuntimeStatus());
+        if (status.getPropertiesCount() > 0) {
+            json.writeFieldName("properties");
+            Json.writeStrings(json, new TreeMap<>(status.getPropertiesMap()));
+        }
+        json.writeEndObject();
+    }
+
+    private static String format(Timestamp time) {
+        return Instant.ofEpochSecond(time.getSeconds(), time.getNanos()).toString();
+    }
+
+    @Override
+    public void writeMetadata(JsonGenerator json) throws IOException {
+        int workers = block.workers();
+        if (workers > 0) {
+            json.writeObjectFieldStart("workflows");
+            json.writeNumberField("connectedWorkers", workers);
+            json.writeEndObject();
+        }
     }
 }

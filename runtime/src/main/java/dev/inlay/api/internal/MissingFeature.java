@@ -17,7 +17,7 @@ public final class MissingFeature {
     private final String reason;
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
-    /** @param name as in "Inlay does not have workflows" */
+    /** @param name what follows "Inlay does not have" */
     public MissingFeature(String name) {
         this.reason = "Inlay does not have " + name + "; run an application that needs them with Dapr's sidecar";
     }

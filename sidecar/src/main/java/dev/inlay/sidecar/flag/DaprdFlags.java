@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All flags of {@code daprd} in Dapr 1.18, and {@code --check}. Flags without effect here are accepted, because launchers and Dapr's injector pass them.
+ * All flags of {@code daprd} in Dapr 1.18, and Inlay's own {@code --check} and {@code --workflows-dapr-reminders}. Flags without effect here
+ * are accepted, because launchers and Dapr's injector pass them.
  */
 public final class DaprdFlags {
 
@@ -115,6 +116,10 @@ public final class DaprdFlags {
                     "scheduler-host-address",
                     "Addresses of the scheduler, as host:port; local to keep jobs and reminders in the state store for actors"),
             count("scheduler-job-streams", 3, "Streams to the scheduler"),
+            toggle(
+                    "workflows-dapr-reminders",
+                    true,
+                    "Write the reminders that Dapr's sidecar needs to continue a workflow; false is faster"),
             text("reminders-service", "", "Kind and address of the reminders service")
                     .deprecated(NO_EFFECT),
             text("actors-service", "", "Kind and address of the actors service").deprecated(NO_EFFECT));

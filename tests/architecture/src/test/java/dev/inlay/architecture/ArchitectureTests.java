@@ -159,6 +159,7 @@ class ArchitectureTests {
                     "dev.inlay.job.internal.sql..",
                     "dev.inlay.job.internal.store..",
                     "dev.inlay.job.internal.trigger..",
+                    "dev.inlay.workflow.internal..",
                     "dev.inlay.testkit.internal.job..",
                     "dev.inlay.placement..",
                     "dev.inlay.grpc..",
@@ -178,7 +179,7 @@ class ArchitectureTests {
             .resideInAnyPackage("dev.inlay.protocol..", "io.dapr..", "com.google.protobuf..", "io.grpc..")
             .because(
                     "building blocks use their own types, and only the APIs, the protocols of peers and of the control"
-                            + " plane, pluggable components and the channel to the application convert them; schedulers store jobs as messages; the training run of the sidecar is a client of the gRPC API");
+                            + " plane, pluggable components and the channel to the application convert them; schedulers store jobs, and workflows their events, as messages; the training run of the sidecar is a client of the gRPC API");
 
     @ArchTest
     static final ArchRule publicSignaturesContainNoJsonLibrary = methods()

@@ -1,7 +1,15 @@
 package dev.inlay.brokers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.inlay.state.StateStore;
+import dev.inlay.state.internal.IndexUnusableException;
+import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.WorkflowFilter;
+import dev.inlay.state.internal.WorkflowIndex;
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.postgres.PostgresPair;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -13,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
 
 class PostgresStateStoreKitTests {
 
@@ -37,7 +47,39 @@ class PostgresStateStoreKitTests {
         }
     }
 
-    abstract static class Kit extends StateStoreKit {
+    @Test
+    void an_index_of_workflows_is_unusable_without_rights_or_with_a_newer_format() {
+        execute("create schema limited; create user searcher; grant usage on schema limited to searcher");
+        StateStore owner = storeInLimitedSchema("postgres");
+        execute("grant all on all tables in schema limited to searcher");
+        StateStore limited = storeInLimitedSchema("searcher");
+        Mono<WorkflowIndex> index = ((IndexedStore) limited).workflowIndex("default/shop");
+
+        assertThat(Calls.failureOf(index))
+                .isInstanceOf(IndexUnusableException.class)
+                .hasMessageContainingAll("permission denied", "create table if not exists state_workflows", "grant ");
+
+        Calls.result(((IndexedStore) owner).workflowIndex("default/shop"));
+        execute("grant select, insert, update, delete on all tables in schema limited to searcher");
+        assertThat(Calls.result(Calls.result(index).find(WorkflowFilter.ALL, 1)))
+                .isEmpty();
+
+        execute("insert into limited.state_workflow_version values (99)");
+        assertThat(Calls.failureOf(index))
+                .isInstanceOf(IndexUnusableException.class)
+                .hasMessageContaining("format version 99");
+        Calls.await(owner.close().then(limited.close()));
+    }
+
+    private static StateStore storeInLimitedSchema(String user) {
+        String url = "postgres://" + user + "@127.0.0.1:" + servers.address().port()
+                + "/postgres?sslmode=disable&search_path=limited";
+        StateStore store = PostgresStores.create("v2", Map.of("connectionString", url));
+        Calls.await(store.init());
+        return store;
+    }
+
+    abstract static class Kit extends StateStoreKit implements WorkflowIndexRules {
 
         private final String version;
 

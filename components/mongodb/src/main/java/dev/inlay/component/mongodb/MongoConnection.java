@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -113,6 +114,13 @@ final class MongoConnection {
         return call(code, 0, collection -> ready().client
                 .getDatabase(collection.getNamespace().getDatabaseName())
                 .runCommand(new BsonDocument("hello", new BsonInt32(1)), ReadPreference.primary(), BsonDocument.class));
+    }
+
+    /** Another collection of the same database, for an operation of {@link #call}. */
+    MongoCollection<Document> collection(String name) {
+        return ready().client
+                .getDatabase(metadata.namespace().getDatabaseName())
+                .getCollection(name);
     }
 
     Mono<ClientSession> startSession() {

@@ -69,6 +69,11 @@ record MongoFailures(MongoMetadata metadata) {
         return reported;
     }
 
+    /** For a result of {@link #of}. */
+    static boolean isUnauthorized(Throwable reported) {
+        return reported.getCause() instanceof MongoException failure && failure.getCode() == UNAUTHORIZED;
+    }
+
     private static boolean isWrongLogin(MongoException failure) {
         // Atlas has a code of its own.
         return failure instanceof MongoSecurityException

@@ -30,7 +30,9 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.state.internal.TimeOrder;
+import dev.inlay.state.internal.WorkflowIndex;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores state in MongoDB, in the same documents as Dapr. */
-final class MongoStateStore implements StateStore {
+final class MongoStateStore implements StateStore, IndexedStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(MongoStateStore.class);
 
@@ -86,6 +88,11 @@ final class MongoStateStore implements StateStore {
                                 new IndexOptions().expireAfter(0L, TimeUnit.SECONDS))))
                 .onErrorMap(connection.failures()::atStart)
                 .then();
+    }
+
+    @Override
+    public Mono<WorkflowIndex> workflowIndex(String app) {
+        return new MongoWorkflowIndex(connection, metadata, app).open();
     }
 
     private void noteTopology(BsonDocument hello) {

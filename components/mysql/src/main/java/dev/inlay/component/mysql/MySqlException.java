@@ -29,6 +29,9 @@ final class MySqlException extends InlayException implements PermanentFailure {
     /** A text has characters that the character set of its column lacks. */
     private static final Set<Integer> FOREIGN_CHARACTERS = Set.of(1267, 1270, 1271, 1366, 3854, 3988);
 
+    /** A refused command, column or database, and a table that does not exist. */
+    private static final Set<Integer> NO_TABLE_OR_RIGHT = Set.of(1142, 1143, 1044, 1146);
+
     private static final int INVALID_TIME = 1292;
 
     private final int code;
@@ -74,6 +77,10 @@ final class MySqlException extends InlayException implements PermanentFailure {
 
     static boolean isAboutTime(SQLException error) {
         return error.getErrorCode() == INVALID_TIME;
+    }
+
+    boolean lacksTableOrRight() {
+        return NO_TABLE_OR_RIGHT.contains(code);
     }
 
     /** Whether the work has certainly changed nothing, and may succeed later. */

@@ -6,6 +6,7 @@ import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.internal.sql.Work;
@@ -20,6 +21,10 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.SqlWorkflowIndex;
+import dev.inlay.state.internal.WorkflowIndex;
+import dev.inlay.state.internal.WorkflowTables;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +40,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores state in MySQL or MariaDB, in the same table as Dapr. */
-final class MySqlStateStore implements StateStore {
+final class MySqlStateStore implements StateStore, IndexedStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(MySqlStateStore.class);
 
@@ -80,6 +85,21 @@ final class MySqlStateStore implements StateStore {
                 recent -> database.run(0, session -> prepared.claimCleanup(session, recent)),
                 database.run(0, prepared::deleteExpired));
         cleanup.update(work.schedule(context.name(), cleanupInterval, context.time()));
+    }
+
+    @Override
+    public Mono<WorkflowIndex> workflowIndex(String app) {
+        WorkflowTables tables = new WorkflowTables(schema.table(), WorkflowTables.Dialect.MYSQL);
+        Mono<Boolean> migration = database.run(0, session -> {
+            new BlockingMigrator(session.connection(), StateSchema.DIALECT, tables.format()).migrate();
+            return true;
+        });
+        return new SqlWorkflowIndex(
+                        tables,
+                        app,
+                        new SqlWorkflowIndex.Pooled(database, database),
+                        error -> error instanceof MySqlException known && known.lacksTableOrRight())
+                .after(migration);
     }
 
     private StateTable table() {

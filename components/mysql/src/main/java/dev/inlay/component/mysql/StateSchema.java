@@ -20,7 +20,7 @@ import java.util.Map;
 record StateSchema(String table, String metadataTable) {
 
     /** Each change of a table commits, and all of them can be repeated, so there is no lock. */
-    private static final SqlDialect DIALECT = new SqlDialect(
+    static final SqlDialect DIALECT = new SqlDialect(
             "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = '%s'",
             List.of());
 

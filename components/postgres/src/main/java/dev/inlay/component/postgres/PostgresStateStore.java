@@ -11,8 +11,12 @@ import dev.inlay.internal.sql.Row;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.state.internal.JoinableStore;
 import dev.inlay.state.internal.SqlTransaction;
+import dev.inlay.state.internal.SqlWorkflowIndex;
+import dev.inlay.state.internal.WorkflowIndex;
+import dev.inlay.state.internal.WorkflowTables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +29,7 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /** Stores state in PostgreSQL, in the same tables as Dapr. */
-final class PostgresStateStore extends StateOperations implements JoinableStore {
+final class PostgresStateStore extends StateOperations implements JoinableStore, IndexedStore {
 
     /** Every statement finds its rows by their keys, whatever the statistics of a new table say, so one plan serves all executions. */
     private static final Map<String, String> SETTINGS = Map.of(
@@ -36,6 +40,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore 
 
     private final ComponentContext context;
     private final Server server;
+    private final Database database;
     private final Duration cleanupInterval;
     private final LockWaits locks;
     private final ReadBatcher reads;
@@ -54,7 +59,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore 
     /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
     PostgresStateStore(ComponentContext context, Server server, StateTable table, Duration cleanupInterval) {
         super(table, new StateStatements(table));
-        Database database = server.database(SETTINGS);
+        this.database = server.database(SETTINGS);
         this.context = context;
         this.server = server;
         this.cleanupInterval = cleanupInterval;
@@ -73,6 +78,18 @@ final class PostgresStateStore extends StateOperations implements JoinableStore 
         return identity.isReachedBy(transaction)
                 .filter(isReached -> isReached)
                 .map(isReached -> new JoinedStateStore(table, statements, new CallerConnection(transaction)));
+    }
+
+    @Override
+    public Mono<WorkflowIndex> workflowIndex(String app) {
+        WorkflowTables tables = new WorkflowTables(table.name(), WorkflowTables.Dialect.POSTGRESQL);
+        return new SqlWorkflowIndex(
+                        tables,
+                        app,
+                        new SqlWorkflowIndex.Pooled(database, scanning),
+                        error -> error instanceof DatabaseException known
+                                && (known.isPermanent() || known.has(DatabaseException.NO_TABLE)))
+                .after(Mono.defer(() -> server.migrate(tables.format(), List.of(), tables.names())));
     }
 
     @Override

@@ -38,7 +38,9 @@ record KeyPattern(String glob, Pattern exact) {
     /** The keys that match, each once. Ends early if the subscriber cancels. */
     Flux<String> find(RedisConnection link) {
         return link.scan(ScanArgs.Builder.matches(glob).limit(STEP))
-                .filter(key -> exact.matcher(key).matches() && !key.contains(ClusterKeyNames.MARK))
+                .filter(key -> exact.matcher(key).matches()
+                        && !key.contains(ClusterKeyNames.MARK)
+                        && !key.startsWith(RedisWorkflowIndex.MARK))
                 .distinct();
     }
 }

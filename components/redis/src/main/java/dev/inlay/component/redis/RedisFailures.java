@@ -140,6 +140,12 @@ final class RedisFailures {
         return reply.startsWith("NOPERM") || reply.startsWith("ERR unknown command");
     }
 
+    /** Whether the user may run a script, but not one of its commands. The words depend on the version of the server. */
+    static boolean isDeniedInScript(Throwable error) {
+        String reply = reply(error);
+        return reply.contains("ACL failure in script") || reply.contains("The user executing the script can't");
+    }
+
     /** Whether the failure of one write shows that the server accepts none, unlike a missing permission for its key. */
     static boolean preventsWrites(Throwable error) {
         return !(error instanceof RedisCommandExecutionException)

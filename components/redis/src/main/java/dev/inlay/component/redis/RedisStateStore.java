@@ -18,6 +18,8 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.WorkflowIndex;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.output.ByteArrayOutput;
 import io.lettuce.core.output.ValueListOutput;
@@ -51,7 +53,7 @@ import reactor.core.scheduler.Schedulers;
  * <p>Results arrive on the event loop of the connection ({@link RedisThreads}). Results of bulk calls and failures
  * without a connection may arrive on the subscribing thread.
  */
-final class RedisStateStore implements StateStore {
+final class RedisStateStore implements StateStore, IndexedStore {
 
     private static final byte[] DATA = "data".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] VERSION = "version".getBytes(StandardCharsets.US_ASCII);
@@ -236,6 +238,15 @@ final class RedisStateStore implements StateStore {
         return open == null
                 ? Flux.error(failures.notOpen(StateError.GET))
                 : KeyPattern.of(pattern).find(open.link()).onErrorMap(error -> failures.of(StateError.GET, error));
+    }
+
+    @Override
+    public Mono<WorkflowIndex> workflowIndex(String app) {
+        Mono<RedisConnection> link = Mono.defer(() -> {
+            Opened open = opened;
+            return open == null ? Mono.error(failures.notOpen(CommonError.INTERNAL)) : Mono.just(open.link());
+        });
+        return RedisWorkflowIndex.open(link, failures, app);
     }
 
     /** Redis goes through all its keys. */

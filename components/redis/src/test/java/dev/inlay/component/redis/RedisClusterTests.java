@@ -9,6 +9,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
+import dev.inlay.component.Component;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
@@ -22,6 +23,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +46,7 @@ import reactor.core.publisher.Mono;
 
 /** State spread over a cluster of two nodes. */
 @Tag("slow")
-class RedisClusterTests {
+class RedisClusterTests implements WorkflowIndexRules {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -85,6 +87,11 @@ class RedisClusterTests {
     @AfterAll
     static void stopCluster() throws IOException {
         cluster.close();
+    }
+
+    @Override
+    public Component component() {
+        return store;
     }
 
     @BeforeEach

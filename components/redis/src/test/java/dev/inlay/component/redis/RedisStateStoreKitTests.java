@@ -1,7 +1,13 @@
 package dev.inlay.component.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.inlay.state.StateStore;
+import dev.inlay.state.internal.IndexUnusableException;
+import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -12,10 +18,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The Redis store keeps what every store promises, on a real redis-server. */
 @Tag("slow")
-class RedisStateStoreKitTests extends StateStoreKit {
+class RedisStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     private static @Nullable TestRedis redis;
 
@@ -78,6 +85,17 @@ class RedisStateStoreKitTests extends StateStoreKit {
     @Override
     protected boolean keepsExpiryOnWriteWithoutTtl() {
         return true;
+    }
+
+    @Test
+    void an_index_of_workflows_with_a_newer_format_is_unusable_and_its_keys_are_not_listed() {
+        redis().commands().set("{inlay.workflows:default/shop}:format", "99");
+
+        assertThat(Calls.failureOf(((IndexedStore) component()).workflowIndex("default/shop")))
+                .isInstanceOf(IndexUnusableException.class)
+                .hasMessageContaining("format version 99");
+        assertThat(Calls.result(((StateStore) component()).keysLike("%").collectList()))
+                .isEmpty();
     }
 
     private static TestRedis redis() {

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.state.StateStore;
+import dev.inlay.state.internal.IndexUnusableException;
+import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.WorkflowFilter;
 import dev.inlay.testkit.component.Calls;
 import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.protocol.CommandType;
@@ -87,6 +90,21 @@ class RestrictedUserTests {
 
             await().atMost(Calls.TIMEOUT)
                     .untilAsserted(() -> assertThat(client.received).isEqualTo(texts));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"~shop* +@all", "~* +@all -@sortedset"})
+    void an_index_of_workflows_is_unusable_without_its_keys_or_commands(String rights) throws IOException {
+        try (TestRedis redis = TestRedis.startWithStores("user default on nopass " + rights)) {
+            StateStore store = redis.store();
+            Calls.await(store.init());
+
+            assertThat(Calls.failureOf(((IndexedStore) store)
+                            .workflowIndex("default/shop")
+                            .flatMap(index -> index.find(WorkflowFilter.ALL, 1))))
+                    .isInstanceOf(IndexUnusableException.class);
+            Calls.await(store.close());
         }
     }
 }

@@ -15,6 +15,8 @@ import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.WorkflowIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +37,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Stores state in a SQLite database, in the same tables as Dapr. */
-final class SqliteStateStore implements StateStore {
+final class SqliteStateStore implements StateStore, IndexedStore {
 
     /** Long results are read in pages, so that a subscriber can stop before they exhaust the heap. */
     private static final int PAGE_BYTES = 1 << 20;
@@ -205,6 +207,19 @@ final class SqliteStateStore implements StateStore {
     @Override
     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
         return write(StateError.TRANSACTION, operations, expected);
+    }
+
+    @Override
+    public Mono<WorkflowIndex> workflowIndex(String app) {
+        return new IndexConnections(this).open(settings.table(), app);
+    }
+
+    <T> Mono<T> onReader(long bytes, StateDatabase.Work<T> work) {
+        return read(CommonError.INTERNAL, bytes, work);
+    }
+
+    <T> Mono<T> onWriter(StateDatabase.Work<T> work) {
+        return Mono.defer(() -> limited(CommonError.INTERNAL, database().betweenCommits(work)));
     }
 
     private <T> Mono<T> read(ErrorCode code, long bytes, StateDatabase.Work<T> work) {

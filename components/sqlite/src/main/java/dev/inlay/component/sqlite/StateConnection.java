@@ -2,6 +2,7 @@ package dev.inlay.component.sqlite;
 
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -131,6 +132,11 @@ final class StateConnection implements AutoCloseable {
         String time = SqliteTime.format(now);
         long claimed = session().update(table.claimCleanup(), time, SqliteTime.format(now.minus(interval)));
         return claimed == 0 ? -1 : session().update(table.deleteExpired(), time);
+    }
+
+    /** Runs statements on other tables, which are too many for the cache. */
+    <T> @Nullable T run(Work<T> work) throws SQLException {
+        return work.run(new Session(session().connection()));
     }
 
     /** Runs a statement without parameters, as {@code COMMIT}. */

@@ -111,6 +111,11 @@ final class StateDatabase {
                 .publishOn(DetachedScheduler.INSTANCE);
     }
 
+    /** Works with the connection for writing. */
+    <T> Mono<T> betweenCommits(Work<T> work) {
+        return onWriter(() -> work.with(writing));
+    }
+
     private <T> Mono<T> onWriter(Callable<@Nullable T> work) {
         return Mono.<T>fromCallable(SqliteFailures.convertErrors(work))
                 .subscribeOn(writer)

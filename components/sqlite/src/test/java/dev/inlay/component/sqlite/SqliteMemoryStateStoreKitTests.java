@@ -1,11 +1,12 @@
 package dev.inlay.component.sqlite;
 
 import dev.inlay.state.StateStore;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.time.Duration;
 import java.util.Map;
 
-class SqliteMemoryStateStoreKitTests extends StateStoreKit {
+class SqliteMemoryStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     private final ShiftedClock clock = new ShiftedClock();
 

@@ -1,12 +1,13 @@
 package dev.inlay.component.sqlite;
 
 import dev.inlay.state.StateStore;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 
-class SqliteStateStoreKitTests extends StateStoreKit {
+class SqliteStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     @TempDir
     Path folder;

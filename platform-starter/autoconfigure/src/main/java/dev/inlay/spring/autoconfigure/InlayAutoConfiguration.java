@@ -15,6 +15,7 @@ import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
 import dev.inlay.spring.lifecycle.ServingLifecycle;
 import dev.inlay.spring.serving.HiddenPaths;
+import dev.inlay.workflow.internal.LazyWorkflows;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.github.resilience4j.timelimiter.TimeLimiterRegistry;
@@ -111,6 +112,8 @@ public class InlayAutoConfiguration {
             builder.defaultComponent(mapper.embeddedLockStore());
         }
         InlayRuntime runtime = builder.build();
+        runtime.client(LazyWorkflows.class)
+                .writeDaprReminders(properties.workflows().daprReminders());
         String warning = mapper.missingStoreWarning(runtime);
         if (warning != null) {
             LOG.warn(warning);

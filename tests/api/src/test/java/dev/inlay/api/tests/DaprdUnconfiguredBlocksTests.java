@@ -7,11 +7,6 @@ import java.util.Map;
 class DaprdUnconfiguredBlocksTests extends UnconfiguredBlocksContract {
 
     @Override
-    String workflowError() {
-        return NO_PLACEMENT;
-    }
-
-    @Override
     ApiTarget start(Path folder) {
         return DaprdTarget.start("app", folder, Map.of(), Map.of());
     }

@@ -55,13 +55,13 @@ class MissingFeatureTests {
     }
 
     @Test
-    void aWorkflowSdkIsToldEachTimeAndTheLogOnce() {
-        for (String method : new String[] {HELLO, HELLO, "TaskHubSidecarService/StartInstance"}) {
-            Status status = failure(channel, method);
+    void anSdkIsToldEachTimeAndTheLogOnce() {
+        for (String method : new String[] {"RewindInstance", "RewindInstance", "SignalEntity"}) {
+            Status status = failure(channel, "TaskHubSidecarService/" + method);
             assertThat(status.getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
-            assertThat(status.getDescription()).contains("Inlay does not have workflows");
+            assertThat(status.getDescription()).contains(method, "Inlay does not have");
         }
-        assertThat(log.list).singleElement().asString().contains("WARN", "Inlay does not have workflows");
+        assertThat(log.list).singleElement().asString().contains("WARN", "Inlay does not have");
     }
 
     @Test

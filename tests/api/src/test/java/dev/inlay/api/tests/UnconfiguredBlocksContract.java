@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class UnconfiguredBlocksContract {
 
-    static final String NO_PLACEMENT = "UNAVAILABLE: placement service is not configured";
+    private static final String NO_PLACEMENT = "UNAVAILABLE: placement service is not configured";
 
     private static final String JOB_DETAILS = " ; info dapr.io %s {appID=app, namespace=default}";
 
@@ -121,9 +121,6 @@ abstract class UnconfiguredBlocksContract {
         assertThat(call(stable, request)).isEqualTo(expected);
     }
 
-    /** The error of all methods for workflows. */
-    abstract String workflowError();
-
     static Stream<String> methodsThatUsePlacement() {
         return DaprGrpc.getServiceDescriptor().getMethods().stream()
                 .map(MethodDescriptor::getBareMethodName)
@@ -134,7 +131,7 @@ abstract class UnconfiguredBlocksContract {
     @ParameterizedTest
     @MethodSource("methodsThatUsePlacement")
     void reportsWhatActorsAndWorkflowsLack(String method) throws Exception {
-        assertThat(call(method, "{}")).isEqualTo(method.contains("Workflow") ? workflowError() : NO_PLACEMENT);
+        assertThat(call(method, "{}")).isEqualTo(NO_PLACEMENT);
     }
 
     static List<String> subtleMethods() {

@@ -31,6 +31,7 @@ import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -59,7 +60,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The kit, and what is particular to MongoDB, on one replica set. */
-class MongoReplicaSetTests extends StateStoreKit {
+class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
 
     @SuppressWarnings("NullAway.Init")
     private static MongoServer server;

@@ -7,8 +7,11 @@ import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
+import dev.inlay.state.internal.IndexUnusableException;
+import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MySqlStateStoreKitTests extends StateStoreKit {
+class MySqlStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     private static final MySqlServer SERVER = MySqlServer.shared();
 
@@ -122,5 +125,22 @@ class MySqlStateStoreKitTests extends StateStoreKit {
 
         assertThat(Calls.failureOf(required.init())).hasMessageContaining("ssl not enabled");
         Calls.await(optional.init().then(optional.close()).then(required.close()));
+    }
+
+    @Test
+    void an_index_of_workflows_is_unusable_without_the_right_to_create_it() {
+        StateStore owner = SERVER.manifest("limited").create(StateStore.class);
+        Calls.await(owner.init().then(owner.close()));
+        SERVER.execute("CREATE USER searcher@'%' IDENTIFIED BY 'secret'");
+        SERVER.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON limited.* TO searcher@'%'");
+        StateStore store = SERVER.manifest("limited")
+                .with("connectionString", "searcher:secret@tcp(127.0.0.1:" + SERVER.port() + ")/")
+                .create(StateStore.class);
+        Calls.await(store.init());
+
+        assertThat(Calls.failureOf(((IndexedStore) store).workflowIndex("default/shop")))
+                .isInstanceOf(IndexUnusableException.class)
+                .hasMessageContaining("CREATE command denied");
+        Calls.await(store.close());
     }
 }

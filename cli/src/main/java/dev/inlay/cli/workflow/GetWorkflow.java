@@ -1,0 +1,80 @@
+package dev.inlay.cli.workflow;
+
+import dev.inlay.cli.terminal.Json;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code inlay workflow get}. */
+@Command(name = "get", description = "Shows one workflow, and why it has failed or is stalled.")
+final class GetWorkflow extends Subcommand {
+
+    @Parameters(paramLabel = "ID", description = "The instance id.")
+    private String id = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            defaultValue = "short",
+            description = "One of: short, wide (whole payloads), json, yaml. Default: ${DEFAULT-VALUE}.")
+    private Format format = Format.SHORT;
+
+    @Override
+    Action prepare() throws UsageException {
+        String checked = Arguments.segment("ID", id);
+        return client -> {
+            Workflow workflow = client.explain(checked);
+            if (format.isTable()) {
+                describe(workflow);
+            } else if (format == Format.JSON) {
+                terminal().out().println(Json.write(workflow.json().fields()));
+            } else {
+                workflow.json()
+                        .fields()
+                        .forEach((key, value) -> terminal().out().println(key + ": " + Json.write(value)));
+            }
+            return 0;
+        };
+    }
+
+    private void describe(Workflow workflow) {
+        JsonObject json = workflow.json();
+        JsonObject failure = json.object("failure");
+        line("ID", workflow.id());
+        line("Name", workflow.name());
+        line("Version", json.text("version"));
+        line("Status", workflow.status());
+        line("Stall", workflow.stall());
+        line("Stuck", json.has("stall") ? "" : json.text("stuck"));
+        line("What to do", cure(json.object("stall").text("reason")));
+        line("Failure", Cells.labelled(failure.text("errorType"), failure.text("errorMessage")));
+        line("Created", Cells.time(workflow.created()));
+        line("Last update", Cells.time(workflow.updated()));
+        line("Parent", Cells.labelled(json.text("parentAppId"), json.text("parentInstanceId")));
+        line("Tags", Cells.pairs(json.object("tags").fields()));
+        payload("Custom status", json.text("customStatus"));
+        payload("Input", json.text("input"));
+        payload("Output", json.text("output"));
+    }
+
+    private static String cure(String reason) {
+        return switch (reason) {
+            case "PATCH_MISMATCH" ->
+                "Deploy code that has the patches of this history, in their order; or terminate it";
+            case "VERSION_NOT_AVAILABLE" -> "Deploy a worker that has this workflow in this version; or terminate it";
+            case "PAYLOAD_SIZE_EXCEEDED" -> "Raise --max-body-size (starter: inlay.max-body-size); or terminate it";
+            default -> "";
+        };
+    }
+
+    private void payload(String label, String value) {
+        line(label, format == Format.WIDE ? value : Cells.shortened(value));
+    }
+
+    private void line(String label, String value) {
+        if (!value.isEmpty()) {
+            terminal().out().println(String.format(Locale.ROOT, "%-16s%s", label + ":", Cells.printable(value)));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.inlay.cli.workflow;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code inlay workflow rerun}. */
+@Command(name = "rerun", description = "Starts a new workflow from a step of one that has ended.")
+final class RerunWorkflow extends Subcommand {
+
+    @Parameters(paramLabel = "ID", description = "The instance id of the workflow that has ended.")
+    private String id = "";
+
+    @Option(
+            names = {"-e", "--event-id"},
+            paramLabel = "N",
+            description = "The EVENTID of an activity, timer or child in its history. Default: 0, the first.")
+    private int eventId;
+
+    @Option(
+            names = "--new-instance-id",
+            paramLabel = "ID",
+            description = "The id of the new workflow. Default: a random one.")
+    private @Nullable String newId;
+
+    @Option(
+            names = {"-x", "--input"},
+            paramLabel = "JSON",
+            description = "Another input for that activity or child.")
+    private @Nullable String input;
+
+    @Override
+    Action prepare() throws UsageException {
+        String checked = Arguments.segment("ID", id);
+        if (eventId < 0) {
+            throw new UsageException(
+                    "--event-id is " + eventId + " (expected: an EVENTID from inlay workflow history)");
+        }
+        Map<String, Object> request = new LinkedHashMap<>();
+        request.put("eventId", eventId);
+        if (newId != null) {
+            request.put("newInstanceId", Arguments.segment("--new-instance-id", newId));
+        }
+        if (input != null) {
+            request.put("input", Arguments.payload("--input", input));
+        }
+        return client -> {
+            Workflow source = client.get(checked);
+            if (!source.hasEnded()) {
+                throw new RefusedException("The workflow '" + id + "' is " + source.status()
+                        + " (expected: one that has ended). Wait for its end, or terminate it");
+            }
+            terminal()
+                    .info("Rerunning workflow instance: "
+                            + client.change(checked, "rerun", request).text("instanceId"));
+            return 0;
+        };
+    }
+}

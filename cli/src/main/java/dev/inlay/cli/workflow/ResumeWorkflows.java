@@ -1,0 +1,34 @@
+package dev.inlay.cli.workflow;
+
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code inlay workflow resume}. */
+@Command(name = "resume", description = "Resumes suspended workflows, by ids or filters.")
+final class ResumeWorkflows extends ChangeCommand {
+
+    @Option(
+            names = {"-r", "--reason"},
+            paramLabel = "TEXT",
+            description = "A reason, for the history.")
+    private String reason = "";
+
+    @Override
+    Change change() {
+        return new Change(
+                "resume",
+                "resumed",
+                Map.of("reason", reason),
+                Set.of(Status.PENDING, Status.SUSPENDED, Status.STALLED),
+                Set.of(Status.RUNNING),
+                "SUSPENDED, PENDING or STALLED");
+    }
+
+    /** A workflow that is PENDING or STALLED may have been suspended too, but its status does not say so. */
+    @Override
+    Set<Status> defaultStatuses(Change change) {
+        return Set.of(Status.SUSPENDED);
+    }
+}

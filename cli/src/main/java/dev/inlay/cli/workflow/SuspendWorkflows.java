@@ -1,0 +1,34 @@
+package dev.inlay.cli.workflow;
+
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code inlay workflow suspend}. */
+@Command(name = "suspend", description = "Suspends workflows, by ids or filters.")
+final class SuspendWorkflows extends ChangeCommand {
+
+    @Option(
+            names = {"-r", "--reason"},
+            paramLabel = "TEXT",
+            description = "A reason, for the history.")
+    private String reason = "";
+
+    @Override
+    Change change() {
+        return new Change(
+                "suspend",
+                "suspended",
+                Map.of("reason", reason),
+                Set.of(Status.PENDING, Status.RUNNING, Status.STALLED),
+                Set.of(Status.SUSPENDED),
+                "PENDING, RUNNING or STALLED");
+    }
+
+    /** The status of the others would not show the suspension, so a bulk resume would miss them. */
+    @Override
+    Set<Status> defaultStatuses(Change change) {
+        return Set.of(Status.RUNNING);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.inlay.cli.workflow;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code inlay workflow terminate}. */
+@Command(name = "terminate", description = "Ends workflows and their children, by ids or filters.")
+final class TerminateWorkflows extends ChangeCommand {
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "JSON",
+            description = "The output that the workflows end with.")
+    private @Nullable String output;
+
+    @Override
+    Change change() throws UsageException {
+        return new Change(
+                "terminate",
+                "terminated",
+                output == null ? Map.of() : Map.of("output", Arguments.payload("--output", output)),
+                Status.OPEN,
+                Status.ENDED,
+                "PENDING, RUNNING, SUSPENDED or STALLED");
+    }
+}

@@ -1,0 +1,51 @@
+package dev.inlay.component.sqlite;
+
+import dev.inlay.internal.sql.BlockingMigrator;
+import dev.inlay.internal.sql.SqlDialect;
+import dev.inlay.internal.sql.Work;
+import dev.inlay.state.internal.SqlWorkflowIndex;
+import dev.inlay.state.internal.WorkflowIndex;
+import dev.inlay.state.internal.WorkflowTables;
+import java.sql.SQLException;
+import org.sqlite.SQLiteErrorCode;
+import reactor.core.publisher.Mono;
+
+/** Gives the index of workflows the connections of a state store. */
+record IndexConnections(SqliteStateStore store) implements SqlWorkflowIndex.Connections {
+
+    Mono<WorkflowIndex> open(StateTable table, String app) {
+        WorkflowTables tables = new WorkflowTables(table.name(), WorkflowTables.Dialect.SQLITE);
+        Mono<Boolean> migration = store.onWriter(connection -> connection.run(session -> {
+            new BlockingMigrator(session.connection(), SqlDialect.SQLITE, tables.format()).migrate();
+            return true;
+        }));
+        return new SqlWorkflowIndex(tables, app, this, IndexConnections::isUnusable).after(migration);
+    }
+
+    private static boolean isUnusable(Throwable failure) {
+        return failure.getCause() instanceof SQLException cause
+                && ((cause.getErrorCode() & 0xff) == SQLiteErrorCode.SQLITE_READONLY.code
+                        || String.valueOf(cause.getMessage()).contains("no such table"));
+    }
+
+    @Override
+    public <T> Mono<T> read(long bytes, Work<T> work) {
+        return store.onReader(bytes, connection -> connection.run(work));
+    }
+
+    /** The index has one write at a time, so this needs no queue. */
+    @Override
+    public <T> Mono<T> transaction(long bytes, Work<T> work) {
+        return store.onWriter(connection -> {
+            try {
+                connection.execute("BEGIN IMMEDIATE");
+                T result = connection.run(work);
+                connection.execute("COMMIT");
+                return result;
+            } catch (SQLException | RuntimeException | Error e) {
+                connection.rollBack();
+                throw e;
+            }
+        });
+    }
+}

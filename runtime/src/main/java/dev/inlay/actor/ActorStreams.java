@@ -1,0 +1,93 @@
+package dev.inlay.actor;
+
+import dev.inlay.actor.internal.RuntimeHost;
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.peer.OutgoingActorCalls;
+import dev.inlay.peer.internal.OutgoingActorStreams;
+import dev.inlay.placement.ActorLocation;
+import dev.inlay.placement.Placement;
+import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import java.time.Duration;
+import java.util.Optional;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Routes calls with a stream of responses, as Dapr's {@code CallActorStream}. They hold no turn, so they never delay a move. Thread-safe. */
+final class ActorStreams {
+
+    /** What an open stream holds, in bytes. */
+    private static final int STREAM_SIZE = 10 << 10;
+
+    private static final Backoff RECONNECT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10), 2);
+
+    private final Placement placement;
+    private final ActiveActors actors;
+    private final OutgoingActorCalls remote;
+    private final TimeSource time;
+    private final ActorBudget budget = ActorBudget.ofHeap("streams");
+
+    ActorStreams(Placement placement, ActiveActors actors, OutgoingActorCalls remote, TimeSource time) {
+        this.placement = placement;
+        this.actors = actors;
+        this.remote = remote;
+        this.time = time;
+    }
+
+    /** The responses of whichever instance has the actor. Reconnects with a back-off, and at once when the actor moves. Never ends. */
+    Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request) {
+        return repeated(locations(actor)
+                .switchMap(location ->
+                        location.isEmpty() ? Flux.empty() : repeated(open(location.get(), actor, request))));
+    }
+
+    private Flux<InvokeResponse> repeated(Flux<InvokeResponse> stream) {
+        return stream.onErrorComplete().repeatWhen(ends -> ends.index()
+                .concatMap(end -> Mono.delay(RECONNECT.after((int) Math.min(end.getT1() + 1, 100)), time.scheduler())));
+    }
+
+    private Flux<InvokeResponse> open(ActorLocation location, ActorKey actor, InvokeRequest request) {
+        return Flux.defer(() -> {
+            if (location.isLocal()) {
+                return here(actor, request);
+            }
+            return remote instanceof OutgoingActorStreams streams
+                    ? streams.stream(location.address(), location.appId(), actor.type(), actor.id(), request)
+                    : Flux.never();
+        });
+    }
+
+    /** For another instance. A move is a failure, because daprd takes the end of a stream for the status that it was waiting for. */
+    Flux<InvokeResponse> serve(ActorKey actor, InvokeRequest request) {
+        Flux<InvokeResponse> responses = locations(actor)
+                .switchMap(location -> location.filter(ActorLocation::isLocal).isPresent()
+                        ? here(actor, request).materialize()
+                        : Flux.error(ActorRouter::moved))
+                .dematerialize();
+        return Flux.using(() -> budget.permit(actor, STREAM_SIZE), permit -> responses, RefCountedPermit::release);
+    }
+
+    private Flux<InvokeResponse> here(ActorKey actor, InvokeRequest request) {
+        Actors.ActorNames.check("actorId", actor.id());
+        if (!actors.hosts(actor.type())) {
+            return Flux.error(ActorRouter::moved);
+        }
+        return actors.type(actor.type()).host() instanceof RuntimeHost host
+                ? host.stream(actor, request)
+                : Flux.error(new ActorMethodNotFoundException(actor, request.method()));
+    }
+
+    /** The location of an actor, and each later one; empty while no instance hosts its type. */
+    private Flux<Optional<ActorLocation>> locations(ActorKey actor) {
+        return Flux.defer(() -> {
+                    Mono<Void> change = Handoff.fromCaller(placement.nextChange(), time.detachedScheduler());
+                    return Handoff.fromCaller(placement.locate(actor.type(), actor.id()), time.detachedScheduler())
+                            .singleOptional()
+                            .concatWith(change.then(Mono.empty()));
+                })
+                .repeat()
+                .distinctUntilChanged();
+    }
+}

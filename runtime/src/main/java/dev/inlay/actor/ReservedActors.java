@@ -1,0 +1,113 @@
+package dev.inlay.actor;
+
+import dev.inlay.actor.RawActorClient.StateChange;
+import dev.inlay.actor.internal.FencedState;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.error.ActorError;
+import dev.inlay.error.InlayException;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.peer.CallerHeaders;
+import dev.inlay.placement.Placement;
+import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StoredValue;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Gives the runtime the actor types that {@link Actors} refuses to applications. */
+record ReservedActors(
+        AppIdentity self, Placement placement, ActiveActors active, ActorRouter router, ActorStates states)
+        implements RuntimeActors {
+
+    @Override
+    public void checkAvailable() {
+        if (placement == DisabledPlacement.INSTANCE) {
+            throw InlayException.of(ActorError.NO_PLACEMENT);
+        }
+        if (!states.isConfigured()) {
+            throw InlayException.of(ActorError.NO_STATE_STORE);
+        }
+    }
+
+    @Override
+    public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
+        return router.call(actor, request.withHeaders(CallerHeaders.withCaller(request.headers(), self)));
+    }
+
+    @Override
+    public Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request) {
+        return router.streams().follow(actor, request.withHeaders(CallerHeaders.withCaller(request.headers(), self)));
+    }
+
+    @Override
+    public boolean isHere(ActorKey actor) {
+        return placement.belongsHere(actor.type(), actor.id());
+    }
+
+    @Override
+    public Mono<Map<String, StoredValue>> peek(ActorKey actor, List<String> keys) {
+        return states.get(actor, keys, null);
+    }
+
+    @Override
+    public FencedState stateOf(ActorKey actor) {
+        ActiveActor activation = active.find(actor);
+        if (activation == null) {
+            throw new ActorMovedException();
+        }
+        return new State(activation, active, states);
+    }
+
+    private record State(ActiveActor activation, ActiveActors active, ActorStates states) implements FencedState {
+
+        State {
+            // So the deactivation leaves the fence.
+            activation.fence().hasState(true);
+        }
+
+        @Override
+        public String activationId() {
+            return activation.activationId();
+        }
+
+        @Override
+        public Mono<Boolean> canCreate(String key) {
+            return states.canCreate(activation.key(), key);
+        }
+
+        @Override
+        public Mono<Void> create(String key, List<StateChange> changes) {
+            return states.create(activation, key, changes);
+        }
+
+        @Override
+        public Mono<Map<String, StoredValue>> read(List<String> keys) {
+            return states.claim(activation).then(states.get(activation.key(), keys, null));
+        }
+
+        @Override
+        public Mono<Void> write(List<StateChange> changes, @Nullable ExpectedValue expected) {
+            return states.changeOrFail(activation, changes, expected);
+        }
+
+        @Override
+        public Mono<Integer> maxChanges() {
+            // One is left for the fence.
+            return states.maxTransactionSize().map(size -> size - 1);
+        }
+
+        @Override
+        public void holds(long bytes) {
+            activation.footprint().valueHas("", (int) Math.min(bytes, Integer.MAX_VALUE));
+        }
+
+        @Override
+        public void end() {
+            active.deactivate(activation).subscribe();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.inlay.actor.internal;
+
+import dev.inlay.actor.ActorKey;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.state.StoredValue;
+import java.util.List;
+import java.util.Map;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Calls and state of the actor types that are reserved for the runtime. Thread-safe. */
+public interface RuntimeActors {
+
+    /** Fails with the reason if this instance has no placement, or no state store for actors. */
+    void checkAvailable();
+
+    /** Calls a method of an actor, wherever it is. */
+    Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request);
+
+    /** The responses to a call of {@link RuntimeHost#stream}, from each instance that has the actor in turn. Never ends, and never fails. */
+    Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request);
+
+    /** Whether placement has the actor in this instance. */
+    boolean isHere(ActorKey actor);
+
+    /** Reads values of an actor of this application without activating it. They can change at any time. */
+    Mono<Map<String, StoredValue>> peek(ActorKey actor, List<String> keys);
+
+    /** To be called in a turn of the actor. */
+    FencedState stateOf(ActorKey actor);
+}

@@ -1,0 +1,23 @@
+package dev.inlay.actor.internal;
+
+import dev.inlay.actor.ActorHost;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+
+/** The host of an actor type that is reserved for the runtime. A call from another instance has caller headers only if it is authenticated. */
+public interface RuntimeHost extends ActorHost {
+
+    /** Calls a method with a stream of responses. It has no turn, and does not activate the actor. */
+    Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request);
+
+    /**
+     * Throws an exception if this instance must not pass reminders on to the host.
+     *
+     * @param sender null if it is not authenticated
+     */
+    void checkReminderFrom(@Nullable AppIdentity sender);
+}

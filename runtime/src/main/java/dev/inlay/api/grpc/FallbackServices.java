@@ -1,0 +1,86 @@
+package dev.inlay.api.grpc;
+
+import dev.inlay.api.ApiBackend;
+import dev.inlay.api.internal.MissingFeature;
+import dev.inlay.protocol.internal.api.DaprGrpc;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.HandlerRegistry;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The methods that are not registered at the start. A call with an app id is for that application, whatever its service. Without one, the
+ * service of workflows is created at its first use, and the methods of Dapr that Inlay does not know are rejected.
+ */
+final class FallbackServices extends HandlerRegistry {
+
+    private static final String TASK_HUB = "TaskHubSidecarService";
+
+    private static final List<Metadata.Key<String>> APP_IDS = List.of(
+            Metadata.Key.of("dapr-app-id", Metadata.ASCII_STRING_MARSHALLER),
+            Metadata.Key.of("dapr-callee-app-id", Metadata.ASCII_STRING_MARSHALLER));
+
+    private final MissingFeature missing = new MissingFeature("some newer methods of Dapr's API");
+    private final ApiBackend backend;
+    private volatile @Nullable TaskHubService taskHub;
+
+    FallbackServices(ApiBackend backend) {
+        this.backend = backend;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The proxy passes on bytes.
+    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String methodName, @Nullable String authority) {
+        var proxied = (ServerMethodDefinition<byte[], byte[]>) backend.proxy().lookupMethod(methodName, authority);
+        String service = MethodDescriptor.extractFullServiceName(methodName);
+        if (!TASK_HUB.equals(service) && !DaprGrpc.SERVICE_NAME.equals(service)) {
+            return proxied;
+        }
+        return proxied.withServerCallHandler((call, headers) -> {
+            if (APP_IDS.stream().anyMatch(headers::containsKey)) {
+                return proxied.getServerCallHandler().startCall(call, headers);
+            }
+            ServerCallHandler<byte[], byte[]> own =
+                    TASK_HUB.equals(service) ? taskHub().handler(methodName) : null;
+            if (own != null) {
+                return own.startCall(new TypedCall(call), headers);
+            }
+            call.close(
+                    Status.UNIMPLEMENTED.withDescription(
+                            methodName + ": " + missing.unimplemented().getMessage()),
+                    new Metadata());
+            return new ServerCall.Listener<>() {};
+        });
+    }
+
+    /** It has no state of its own, so two threads may each create one. */
+    private TaskHubService taskHub() {
+        TaskHubService created = taskHub;
+        if (created == null) {
+            created = new TaskHubService(backend);
+            taskHub = created;
+        }
+        return created;
+    }
+
+    /** gRPC's stubs accept only calls whose client is known to send one message. */
+    private static final class TypedCall extends SimpleForwardingServerCall<byte[], byte[]> {
+
+        TypedCall(ServerCall<byte[], byte[]> call) {
+            super(call);
+        }
+
+        @Override
+        public MethodDescriptor<byte[], byte[]> getMethodDescriptor() {
+            return super.getMethodDescriptor().toBuilder()
+                    .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+                    .build();
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package dev.inlay.api.grpc;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import dev.inlay.api.ApiBackend;
+import dev.inlay.error.InlayException;
+import dev.inlay.protocol.internal.workflow.CompleteTaskResponse;
+import dev.inlay.protocol.internal.workflow.CreateInstanceResponse;
+import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionSuspendedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
+import dev.inlay.protocol.internal.workflow.GetInstanceHistoryResponse;
+import dev.inlay.protocol.internal.workflow.GetInstanceRequest;
+import dev.inlay.protocol.internal.workflow.GetInstanceResponse;
+import dev.inlay.protocol.internal.workflow.ListInstanceIDsRequest;
+import dev.inlay.protocol.internal.workflow.ListInstanceIDsResponse;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.PurgeInstancesRequest;
+import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.RaiseEventRequest;
+import dev.inlay.protocol.internal.workflow.RaiseEventResponse;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventResponse;
+import dev.inlay.protocol.internal.workflow.ResumeRequest;
+import dev.inlay.protocol.internal.workflow.ResumeResponse;
+import dev.inlay.protocol.internal.workflow.SuspendRequest;
+import dev.inlay.protocol.internal.workflow.SuspendResponse;
+import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
+import dev.inlay.protocol.internal.workflow.TerminateRequest;
+import dev.inlay.protocol.internal.workflow.TerminateResponse;
+import dev.inlay.protocol.internal.workflow.WorkItem;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.protocol.internal.workflow.WorkflowState;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.Workflows;
+import dev.inlay.workflow.internal.core.Refusal;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import io.grpc.stub.ServerCalls;
+import java.io.ByteArrayInputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The service by which Dapr's SDKs are clients and workers of workflows. It works on bytes, as the proxy does that shares its names. */
+final class TaskHubService {
+
+    private final LazyWorkflows block;
+    private final UnaryHandlers handlers;
+    private final Map<String, ServerCallHandler<byte[], byte[]>> methods = new HashMap<>();
+
+    TaskHubService(ApiBackend backend) {
+        this.block = backend.client(LazyWorkflows.class);
+        this.handlers = new UnaryHandlers(new GrpcErrors(backend.app(), backend.telemetry()));
+        add(TaskHubSidecarServiceGrpc.getHelloMethod(), Mono::just);
+        addClientMethods();
+        addWorkerMethods();
+    }
+
+    /** Null if the service has no such method. */
+    @Nullable ServerCallHandler<byte[], byte[]> handler(String fullMethodName) {
+        return methods.get(fullMethodName);
+    }
+
+    private Workflows workflows() {
+        return block.engine().client();
+    }
+
+    private void addClientMethods() {
+        add(TaskHubSidecarServiceGrpc.getStartInstanceMethod(), request -> workflows()
+                .start(request)
+                .delayUntil(id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitOwnStart(id))
+                .map(id -> CreateInstanceResponse.newBuilder().setInstanceId(id).build()));
+        add(
+                TaskHubSidecarServiceGrpc.getGetInstanceMethod(),
+                request -> describe(request, workflows().status(request.getInstanceId())));
+        add(
+                TaskHubSidecarServiceGrpc.getWaitForInstanceStartMethod(),
+                request -> describe(request, awaitStart(request.getInstanceId())));
+        add(
+                TaskHubSidecarServiceGrpc.getWaitForInstanceCompletionMethod(),
+                request -> describe(request, workflows().await(request.getInstanceId(), Workflows::hasEnded)));
+        add(TaskHubSidecarServiceGrpc.getRaiseEventMethod(), this::raise);
+        add(TaskHubSidecarServiceGrpc.getTerminateInstanceMethod(), this::terminate);
+        add(TaskHubSidecarServiceGrpc.getSuspendInstanceMethod(), this::suspend);
+        add(TaskHubSidecarServiceGrpc.getResumeInstanceMethod(), this::resume);
+        add(TaskHubSidecarServiceGrpc.getPurgeInstancesMethod(), this::purge);
+        add(TaskHubSidecarServiceGrpc.getListInstanceIDsMethod(), this::listIds);
+        add(TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(), request -> workflows()
+                .rerun(request)
+                .delayUntil(this::awaitOwnStart)
+                .map(id -> RerunWorkflowFromEventResponse.newBuilder()
+                        .setNewInstanceID(id)
+                        .build()));
+        add(TaskHubSidecarServiceGrpc.getGetInstanceHistoryMethod(), request -> workflows()
+                .history(request.getInstanceId())
+                .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
+                .map(events -> GetInstanceHistoryResponse.newBuilder()
+                        .addAllEvents(events)
+                        .build()));
+    }
+
+    private void addWorkerMethods() {
+        CompleteTaskResponse done = CompleteTaskResponse.getDefaultInstance();
+        for (MethodDescriptor<WorkflowResponse, CompleteTaskResponse> method : List.of(
+                TaskHubSidecarServiceGrpc.getCompleteWorkflowTaskMethod(),
+                TaskHubSidecarServiceGrpc.getCompleteOrchestratorTaskMethod())) {
+            add(method, response -> Mono.fromRunnable(
+                            () -> block.engine().workers().reply(response))
+                    .thenReturn(done));
+        }
+        add(TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(), response -> Mono.fromRunnable(
+                        () -> block.engine().workers().reply(response))
+                .thenReturn(done));
+        Flux<byte[]> items = Flux.defer(() -> block.engine().workers().connect())
+                .map(WorkItem::toByteArray)
+                .onErrorMap(InlayException.class, error -> Status.UNAVAILABLE
+                        .withDescription("unable to establish work item stream at this time: " + error.getMessage())
+                        .asRuntimeException())
+                .concatWith(Mono.error(
+                        () -> Status.CANCELLED.withDescription("shutting down").asRuntimeException()));
+        methods.put(
+                TaskHubSidecarServiceGrpc.getGetWorkItemsMethod().getFullMethodName(),
+                ServerCalls.asyncServerStreamingCall(
+                        (request, worker) -> ResponseStream.send(items, worker, handlers.errors())));
+    }
+
+    private <Q, A extends Message> void add(MethodDescriptor<Q, A> method, Function<Q, Mono<A>> call) {
+        methods.put(method.getFullMethodName(), handlers.of((byte[] request) -> Mono.defer(
+                        () -> call.apply(method.parseRequest(new ByteArrayInputStream(request))))
+                .map(Message::toByteArray)
+                .onErrorMap(error -> Refusal.of(error) != null, TaskHubService::statusOf)));
+    }
+
+    private static Throwable statusOf(Throwable error) {
+        Refusal refusal = Objects.requireNonNull(Refusal.of(error));
+        Status status =
+                switch (refusal) {
+                    case NOT_FOUND -> Status.NOT_FOUND;
+                    case EXISTS -> Status.ALREADY_EXISTS;
+                    case NOT_COMPLETED, STALLED -> Status.FAILED_PRECONDITION;
+                    case INBOX_FULL -> Status.RESOURCE_EXHAUSTED;
+                    case INVALID -> Status.INVALID_ARGUMENT;
+                    case RETRY -> Status.UNAVAILABLE;
+                };
+        return status.withDescription(Refusal.messageOf(error)).asRuntimeException();
+    }
+
+    private Mono<WorkflowMetadata> awaitStart(String instanceId) {
+        return workflows().await(instanceId, TaskHubService::hasStarted);
+    }
+
+    /** For a workflow that the call has created. With a short retention it can be gone before a poll sees it. */
+    private Mono<Void> awaitOwnStart(String instanceId) {
+        return workflows().awaitUnlessPurged(instanceId, TaskHubService::hasStarted);
+    }
+
+    private static boolean hasStarted(WorkflowMetadata status) {
+        return status.getRuntimeStatus() != OrchestrationStatus.ORCHESTRATION_STATUS_PENDING;
+    }
+
+    private Mono<RaiseEventResponse> raise(RaiseEventRequest request) {
+        EventRaisedEvent.Builder event = EventRaisedEvent.newBuilder().setName(request.getName());
+        if (request.hasInput()) {
+            event.setInput(request.getInput());
+        }
+        return workflows()
+                .raise(request.getInstanceId(), event.build())
+                .thenReturn(RaiseEventResponse.getDefaultInstance());
+    }
+
+    private Mono<TerminateResponse> terminate(TerminateRequest request) {
+        ExecutionTerminatedEvent.Builder event =
+                ExecutionTerminatedEvent.newBuilder().setRecurse(request.getRecursive());
+        if (request.hasOutput()) {
+            event.setInput(request.getOutput());
+        }
+        return workflows()
+                .terminate(request.getInstanceId(), event.build())
+                .then(workflows().awaitUnlessPurged(request.getInstanceId(), Workflows::hasEnded))
+                .thenReturn(TerminateResponse.getDefaultInstance());
+    }
+
+    private Mono<SuspendResponse> suspend(SuspendRequest request) {
+        ExecutionSuspendedEvent.Builder event = ExecutionSuspendedEvent.newBuilder();
+        if (!request.getReason().getValue().isEmpty()) {
+            event.setInput(request.getReason());
+        }
+        return workflows()
+                .suspend(request.getInstanceId(), event.build())
+                .then(awaitStatus(request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_SUSPENDED))
+                .thenReturn(SuspendResponse.getDefaultInstance());
+    }
+
+    private Mono<ResumeResponse> resume(ResumeRequest request) {
+        ExecutionResumedEvent.Builder event = ExecutionResumedEvent.newBuilder();
+        if (!request.getReason().getValue().isEmpty()) {
+            event.setInput(request.getReason());
+        }
+        return workflows()
+                .resume(request.getInstanceId(), event.build())
+                .then(awaitStatus(request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING))
+                .thenReturn(ResumeResponse.getDefaultInstance());
+    }
+
+    private Mono<Void> awaitStatus(String instanceId, OrchestrationStatus wanted) {
+        return workflows()
+                .awaitUnlessPurged(
+                        instanceId, status -> status.getRuntimeStatus() == wanted || Workflows.hasEnded(status));
+    }
+
+    private Mono<PurgeInstancesResponse> purge(PurgeInstancesRequest request) {
+        if (request.hasPurgeInstanceFilter()) {
+            return Mono.error(Status.UNIMPLEMENTED
+                    .withDescription("a purge by a filter is not supported, as in Dapr (cure: purge each instance id)")
+                    .asRuntimeException());
+        }
+        return workflows()
+                .purge(request.getInstanceId(), request.getRecursive(), request.getForce())
+                .map(count -> PurgeInstancesResponse.newBuilder()
+                        .setDeletedInstanceCount(count)
+                        .build());
+    }
+
+    private Mono<ListInstanceIDsResponse> listIds(ListInstanceIDsRequest request) {
+        return block.engine()
+                .search()
+                .ids(request.getPageSize(), request.getContinuationToken())
+                .map(page -> {
+                    ListInstanceIDsResponse.Builder response =
+                            ListInstanceIDsResponse.newBuilder().addAllInstanceIds(page.items());
+                    if (page.nextToken() != null) {
+                        response.setContinuationToken(page.nextToken());
+                    }
+                    return response.build();
+                });
+    }
+
+    private static Mono<GetInstanceResponse> describe(GetInstanceRequest request, Mono<WorkflowMetadata> status) {
+        return status.map(found -> GetInstanceResponse.newBuilder()
+                        .setExists(true)
+                        .setWorkflowState(state(found, request.getGetInputsAndOutputs()))
+                        .build())
+                .defaultIfEmpty(GetInstanceResponse.getDefaultInstance());
+    }
+
+    private static WorkflowState.Builder state(WorkflowMetadata status, boolean withPayloads) {
+        WorkflowState.Builder state = WorkflowState.newBuilder()
+                .setInstanceId(status.getInstanceId())
+                .setName(status.getName())
+                .setWorkflowStatus(status.getRuntimeStatus())
+                .setCreatedTimestamp(status.getCreatedAt())
+                .setLastUpdatedTimestamp(status.getLastUpdatedAt());
+        copy(status.hasVersion(), status::getVersion, state::setVersion);
+        copy(status.hasStartedAt(), status::getStartedAt, state::setStartedAt);
+        copy(status.hasCompletedAt(), status::getCompletedAt, state::setCompletedTimestamp);
+        copy(
+                !status.getParentInstanceId().isEmpty(),
+                () -> StringValue.of(status.getParentInstanceId()),
+                state::setParentInstanceId);
+        copy(status.hasParentAppId(), status::getParentAppId, state::setParentAppId);
+        copy(withPayloads && status.hasInput(), status::getInput, state::setInput);
+        copy(withPayloads && status.hasOutput(), status::getOutput, state::setOutput);
+        copy(withPayloads && status.hasCustomStatus(), status::getCustomStatus, state::setCustomStatus);
+        copy(withPayloads && status.hasFailureDetails(), status::getFailureDetails, state::setFailureDetails);
+        return state;
+    }
+
+    private static <T> void copy(boolean isPresent, Supplier<T> from, Consumer<T> to) {
+        if (isPresent) {
+            to.accept(from.get());
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Run;
+
+/**
+ * One call of an activity.
+ *
+ * @param executionId of the workflow's run; empty if it is not known
+ * @param task the event that has scheduled it
+ */
+public record Activity(String instanceId, long generation, String executionId, HistoryEvent task) {
+
+    static Activity of(Run run, HistoryEvent task) {
+        return new Activity(run.instanceId(), run.generation(), run.executionId(), task);
+    }
+
+    /** That of the workflow. */
+    String appId() {
+        return task.getRouter().getSourceAppID();
+    }
+}

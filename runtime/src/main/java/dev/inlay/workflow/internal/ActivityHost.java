@@ -1,0 +1,111 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorHost;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.ActorMethodNotFoundException;
+import dev.inlay.actor.ActorTrigger;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import reactor.core.publisher.Mono;
+
+/** Dapr's actor type for activities. Each has a reminder, which ends when the workflow has its result. Thread-safe. */
+final class ActivityHost implements ActorHost {
+
+    /** The reminder is retried after that, while the delivery goes on. The workflow may be waiting for a call of this actor. */
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A reminder that fires so soon is not a retry. */
+    private static final Duration FIRST_DELIVERY = Duration.ofMillis(500);
+
+    /**
+     * Half of the reminders that an instance runs at a time; timers and guards need the others. The reminder of a further activity fails
+     * while the activity goes on, and so looks at it again every second.
+     */
+    private static final int MAX_WAITING = 125;
+
+    /** Most activities are short, so such a reminder waits this long the first time. */
+    private static final Duration SHORT_WAIT = Duration.ofMillis(500);
+
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final Messenger messenger;
+    private final Reminders reminders;
+    private final LocalActivities activities;
+    private final TimeSource time;
+
+    /** Until the deactivation, so that a reminder that is retried or created again does not run its activity again. */
+    private final Map<String, LocalActivities.Execution> executions = new ConcurrentHashMap<>();
+
+    ActivityHost(Messenger messenger, Reminders reminders, LocalActivities activities, TimeSource time) {
+        this.messenger = messenger;
+        this.reminders = reminders;
+        this.activities = activities;
+        this.time = time;
+    }
+
+    @Override
+    public boolean isInProcess() {
+        return true;
+    }
+
+    @Override
+    public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
+        return request.method().equals(Protocol.EXECUTE)
+                ? Protocol.acknowledge(request.body()
+                        .toBytes(Integer.MAX_VALUE)
+                        .flatMap(body -> reminders.createActivity(actor, Reminders.taskOf(body))))
+                : Mono.error(new ActorMethodNotFoundException(actor, request.method()));
+    }
+
+    @Override
+    public Mono<TriggerResult> trigger(ActorKey actor, ActorTrigger trigger) {
+        return Mono.defer(() -> {
+                    Activity activity = ActorTypes.activityOf(
+                            actor.id(), Reminders.taskOf(trigger.data().value()));
+                    LocalActivities.Execution known = executions.get(actor.id());
+                    // The time in the event tells a repetition from another workflow that has the same id.
+                    if (known != null && known.activity().equals(activity)) {
+                        return await(actor, known);
+                    }
+                    return hasResult(activity)
+                            .filter(isDone -> !isDone)
+                            .flatMap(open -> await(actor, activities.run(activity)));
+                })
+                .thenReturn(TriggerResult.CONTINUE);
+    }
+
+    /** An instance can die between the delivery of the result and the end of the reminder. */
+    private Mono<Boolean> hasResult(Activity activity) {
+        Instant scheduled = Events.instant(activity.task().getTimestamp());
+        return scheduled.plus(FIRST_DELIVERY).isAfter(time.now()) ? Mono.just(false) : messenger.hasResult(activity);
+    }
+
+    private Mono<Void> await(ActorKey actor, LocalActivities.Execution execution) {
+        boolean isNew = executions.put(actor.id(), execution) == null;
+        Mono<Void> ran = execution.ran().doOnError(error -> executions.remove(actor.id(), execution));
+        return Mono.using(
+                        waiting::incrementAndGet,
+                        place -> place <= MAX_WAITING
+                                ? ran
+                                : ran.timeout(
+                                        isNew ? SHORT_WAIT : Duration.ofMillis(1),
+                                        Mono.error(Refusal.RETRY::exception),
+                                        time.scheduler()),
+                        place -> waiting.decrementAndGet())
+                .then(execution
+                        .delivered()
+                        .timeout(DELIVERY_TIMEOUT, Mono.error(Refusal.RETRY::exception), time.scheduler()));
+    }
+
+    @Override
+    public Mono<Void> deactivate(ActorKey actor) {
+        return Mono.fromRunnable(() -> executions.remove(actor.id()));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorKey;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Run;
+
+/** The names of Dapr's actors for workflows. An empty app id stands for this application. */
+record ActorTypes(AppIdentity self) {
+
+    private static final String SEPARATOR = "::";
+
+    String workflows(String appId) {
+        return type(appId, "workflow");
+    }
+
+    String activities(String appId) {
+        return type(appId, "activity");
+    }
+
+    String retention() {
+        return type("", "retentioner");
+    }
+
+    private String type(String appId, String kind) {
+        return "dapr.internal." + self.namespaceOrDefault() + "." + (appId.isEmpty() ? self.appId() : appId) + "."
+                + kind;
+    }
+
+    boolean isOwn(String appId) {
+        return appId.isEmpty() || appId.equals(self.appId());
+    }
+
+    ActorKey workflow(String instanceId) {
+        return new ActorKey(workflows(""), instanceId);
+    }
+
+    /** The actor that runs an activity. */
+    ActorKey activity(Run run, HistoryEvent task) {
+        return new ActorKey(
+                activities(task.getRouter().getTargetAppID()),
+                run.instanceId() + SEPARATOR + task.getEventId() + SEPARATOR + run.generation());
+    }
+
+    /** @throws IllegalArgumentException if the id is not that of an activity */
+    static Activity activityOf(String actorId, HistoryEvent task) {
+        int second = actorId.lastIndexOf(SEPARATOR);
+        int first = actorId.lastIndexOf(SEPARATOR, second - SEPARATOR.length());
+        if (first < 0) {
+            throw new IllegalArgumentException(
+                    "'" + actorId + "' is not the id of an activity (expected: instance::task::generation)");
+        }
+        return new Activity(
+                actorId.substring(0, first), Long.parseLong(actorId.substring(second + SEPARATOR.length())), "", task);
+    }
+}

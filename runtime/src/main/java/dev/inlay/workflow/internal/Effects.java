@@ -1,0 +1,149 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.component.AppIdentity;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Run;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** Fulfils obligations, with one attempt each. Thread-safe. */
+final class Effects {
+
+    private final AppIdentity self;
+    private final WorkflowSettings settings;
+    private final Reminders reminders;
+    private final Messenger messenger;
+    private final LocalActivities activities;
+    private final TimeSource time;
+
+    Effects(
+            AppIdentity self,
+            WorkflowSettings settings,
+            Reminders reminders,
+            Messenger messenger,
+            LocalActivities activities,
+            TimeSource time) {
+        this.self = self;
+        this.settings = settings;
+        this.reminders = reminders;
+        this.messenger = messenger;
+        this.activities = activities;
+        this.time = time;
+    }
+
+    /** False if the settings ask for nothing. */
+    boolean isNeeded(Obligation obligation) {
+        return obligation.kind() != Obligation.Kind.SCHEDULE_PURGE || retention(obligation.event()) != null;
+    }
+
+    private @Nullable Duration retention(HistoryEvent end) {
+        String field =
+                switch (end.getExecutionCompleted().getWorkflowStatus()) {
+                    case ORCHESTRATION_STATUS_COMPLETED -> "completed";
+                    case ORCHESTRATION_STATUS_FAILED -> "failed";
+                    case ORCHESTRATION_STATUS_TERMINATED -> "terminated";
+                    default -> WorkflowSettings.ANY_END;
+                };
+        return settings.retention().getOrDefault(field, settings.retention().get(WorkflowSettings.ANY_END));
+    }
+
+    /**
+     * Completes when the obligation is no longer owed.
+     *
+     * @param limit is applied to calls, but not to an activity that runs here
+     * @return the result of a task that cannot begin
+     */
+    Mono<HistoryEvent> fulfil(Obligation obligation, UnaryOperator<Mono<Void>> limit) {
+        Run run = obligation.run();
+        HistoryEvent event = obligation.event();
+        if (obligation.kind() == Obligation.Kind.RUN_ACTIVITY && runsHere(obligation)) {
+            return activities.run(Activity.of(run, event)).delivered().then(Mono.empty());
+        }
+        // On another thread, so that a chain of workflows that call each other does not grow the stack.
+        return limit.apply(Handoff.leaveThread(time.detachedScheduler()).then(Mono.defer(() -> call(obligation))))
+                .then(Mono.<HistoryEvent>empty())
+                .onErrorResume(
+                        error -> obligation.beginsTask() && WorkflowAccess.isDenial(error),
+                        denied -> Mono.just(Events.refused(event, WorkflowAccess.FAILURE, time.now())))
+                .onErrorResume(
+                        error -> obligation.kind() == Obligation.Kind.START_CHILD && !Messenger.isTransient(error),
+                        error -> Mono.just(Events.refused(
+                                event, Events.failure(Events.CHILD_NOT_STARTED, ErrorMessages.of(error)), time.now())));
+    }
+
+    private boolean runsHere(Obligation activity) {
+        return !settings.writesDaprReminders()
+                && messenger.isOwn(activity.appId())
+                && (activities.hasFreeSlot() || !reminders.areShared());
+    }
+
+    private Mono<Void> call(Obligation obligation) {
+        Run run = obligation.run();
+        HistoryEvent event = obligation.event();
+        String appId = obligation.appId();
+        return switch (obligation.kind()) {
+            case RUN_ACTIVITY ->
+                messenger.isOwn(appId) ? reminders.createActivity(run, event) : messenger.execute(run, event);
+            case CREATE_TIMER -> reminders.createTimer(run, event);
+            case DELETE_TIMER -> reminders.deleteTimer(run, event).onErrorComplete();
+            case CREATE_START_TIMER -> reminders.createStartTimer(run);
+            case START_CHILD -> messenger.start(appId, obligation.startOfChild(self.namespaceOrDefault()));
+            case TERMINATE_CHILD -> terminate(obligation);
+            case TELL_PARENT ->
+                messenger.deliverIfExists(
+                        appId,
+                        run.start().getParentInstance().getWorkflowInstance().getInstanceId(),
+                        obligation.resultForParent(self.appId()));
+            case SCHEDULE_PURGE ->
+                reminders.schedulePurge(
+                        run.instanceId(),
+                        Events.instant(event.getTimestamp()).plus(Objects.requireNonNull(retention(event))));
+        };
+    }
+
+    private Mono<Void> terminate(Obligation child) {
+        HistoryEvent termination = Events.at(time.now())
+                .setRouter(child.event().getRouter())
+                .setExecutionTerminated(ExecutionTerminatedEvent.newBuilder().setRecurse(true))
+                .build();
+        return messenger
+                .deliverIfExists(
+                        child.appId(),
+                        child.event().getChildWorkflowInstanceCreated().getInstanceId(),
+                        new Arrival(termination, 0, child.run().executionId()))
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.INVALID);
+    }
+
+    /**
+     * For an obligation of an earlier activation: whether it must be fulfilled again. Only an activity does harm when it is repeated, so
+     * that waits for one that may still be running.
+     *
+     * @param calls limits the calls of the scheduler
+     */
+    Mono<Boolean> isUnfulfilled(Obligation obligation, ActivityReports reports, Limiter calls) {
+        if (obligation.kind() != Obligation.Kind.RUN_ACTIVITY || !messenger.isOwn(obligation.appId())) {
+            return Mono.just(true);
+        }
+        Activity activity = Activity.of(obligation.run(), obligation.event());
+        LocalActivities.Execution running = activities.find(activity);
+        if (running != null) {
+            return running.delivered().thenReturn(false);
+        }
+        return calls.run(0, Mono.defer(() -> reminders.hasActivity(obligation.run(), obligation.event())))
+                .flatMap(hasReminder -> hasReminder
+                        ? Mono.just(false)
+                        : reports.silence(activity).thenReturn(true));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * The reminder that exists while an activation of a workflow owes something. If it fires in a later activation, as after a crash, that
+ * one takes over what may be owed. Without any of these rules a workflow can be stranded:
+ *
+ * <ol>
+ *   <li>The guard is created before the commit, and deleted when nothing is owed.
+ *   <li>Its name is never used again.
+ *   <li>An activation relies only on its own guard, and ends after a write that has failed.
+ *   <li>It lets the guard of another activation end only after a fenced write, with its own in place if anything is owed.
+ *   <li>The fence of a workflow is never deleted, so a first write that is late finds it.
+ * </ol>
+ *
+ * <p>One call at a time.
+ */
+final class Guard {
+
+    static final Duration DELAY = Duration.ofSeconds(10);
+
+    private static final String PREFIX = Reminders.NEW_EVENT + "-guard-";
+
+    private final String instanceId;
+    private final String ownPrefix;
+    private final Reminders reminders;
+    private final TimeSource time;
+    private int created;
+    private volatile @Nullable String name;
+
+    Guard(String instanceId, String activationId, Reminders reminders, TimeSource time) {
+        this.instanceId = instanceId;
+        this.ownPrefix = PREFIX + activationId + "-";
+        this.reminders = reminders;
+        this.time = time;
+    }
+
+    static boolean isGuard(String reminder) {
+        return reminder.startsWith(PREFIX);
+    }
+
+    boolean isOwn(String reminder) {
+        return reminder.startsWith(ownPrefix);
+    }
+
+    boolean exists() {
+        return name != null;
+    }
+
+    /** Creates the guard unless it exists. */
+    Mono<Void> ensure() {
+        if (exists()) {
+            return Mono.empty();
+        }
+        String next = ownPrefix + ++created;
+        return reminders.create(instanceId, next, time.now().plus(DELAY)).doOnSuccess(done -> name = next);
+    }
+
+    /** The reminder ends as soon as its trigger succeeds. */
+    void fired(String reminder) {
+        if (reminder.equals(name)) {
+            name = null;
+        }
+    }
+
+    /** If the deletion fails, the guard fires once without an effect. */
+    void release() {
+        String released = name;
+        if (released != null) {
+            name = null;
+            reminders.delete(instanceId, released).onErrorComplete().subscribe();
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.error.InlayException;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.telemetry.internal.WorkflowListener;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.WorkflowException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The workflows that this instance knows to be stuck, for their status, the log and the gauge. Whatever is stuck is retried, and each
+ * attempt reports it again. So an entry is a lease, which needs no clean-up when its workflow moves or is deactivated. Thread-safe.
+ */
+final class Hindrances {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
+
+    private static final Duration LEASE = Guard.DELAY.multipliedBy(3);
+
+    /** A store fails now and then, as for each workflow that moves. */
+    private static final Duration STORE_GRACE = Duration.ofSeconds(10);
+
+    /** An outage makes thousands of workflows stuck at once. */
+    private static final int MAX_LOGGED_PER_LEASE = 10;
+
+    private static final int MAX_ENTRIES = 20_000;
+    private static final int MAX_DESCRIPTION = 500;
+
+    private final WorkflowListener listener;
+    private final TimeSource time;
+
+    // Changed only under the lock of this.
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private int warnings;
+    private boolean isSweepScheduled;
+
+    /** The times are monotonic, in nanoseconds. */
+    private record Entry(Hindrance hindrance, String description, long since, long renewed, boolean isShown) {}
+
+    Hindrances(WorkflowListener listener, TimeSource time) {
+        this.listener = listener;
+        this.time = time;
+    }
+
+    void report(String instanceId, HinderedException failure) {
+        report(instanceId, failure.hindrance(), String.valueOf(failure.getMessage()));
+    }
+
+    /** The failure has ended an activation. */
+    void failed(String instanceId, Throwable failure) {
+        boolean isExpected = failure instanceof InlayException
+                || failure instanceof JobSchedulerException
+                || failure instanceof WorkflowException;
+        // The stack trace is for a fault of the engine.
+        LOG.debug(
+                "The workflow '{}' is deactivated: {}",
+                instanceId,
+                ErrorMessages.of(failure),
+                isExpected ? null : failure);
+        report(instanceId, Hindrance.STORE, "it cannot be read or saved: " + ErrorMessages.of(failure));
+    }
+
+    synchronized void report(String instanceId, Hindrance hindrance, String description) {
+        Entry earlier = entries.get(instanceId);
+        if (earlier == null && entries.size() >= MAX_ENTRIES) {
+            return;
+        }
+        long now = time.nanoTime();
+        boolean isSame = earlier != null && earlier.hindrance() == hindrance;
+        long since = earlier != null && isSame ? earlier.since() : now;
+        boolean isShown = hindrance != Hindrance.STORE || now - since >= STORE_GRACE.toNanos();
+        String cut = description.substring(0, Math.min(description.length(), MAX_DESCRIPTION));
+        entries.put(instanceId, new Entry(hindrance, cut, since, now, isShown));
+        if (earlier == null || !isSame || earlier.isShown() != isShown) {
+            uncount(earlier);
+            if (isShown) {
+                listener.stuckWorkflowsChanged(hindrance.label(), 1);
+                if (++warnings <= MAX_LOGGED_PER_LEASE) {
+                    LOG.warn("The workflow '{}' cannot go on ({}): {}", instanceId, hindrance.label(), cut);
+                }
+            }
+        }
+        scheduleSweep();
+    }
+
+    /** The workflow has gone on. */
+    void clear(String instanceId) {
+        clear(instanceId, null);
+    }
+
+    /** @param hindrance the one that is over; null for any */
+    void clear(String instanceId, @Nullable Hindrance hindrance) {
+        Entry entry = entries.get(instanceId);
+        if (entry != null && (hindrance == null || entry.hindrance() == hindrance)) {
+            synchronized (this) {
+                if (entries.remove(instanceId, entry)) {
+                    uncount(entry);
+                }
+            }
+        }
+    }
+
+    /** The label and the description; empty if nothing is known. */
+    String explain(String instanceId) {
+        Entry entry = entries.get(instanceId);
+        return entry == null || !entry.isShown() ? "" : entry.hindrance().label() + ": " + entry.description();
+    }
+
+    private void uncount(@Nullable Entry entry) {
+        if (entry != null && entry.isShown()) {
+            listener.stuckWorkflowsChanged(entry.hindrance().label(), -1);
+        }
+    }
+
+    private void scheduleSweep() {
+        if (!isSweepScheduled) {
+            isSweepScheduled = true;
+            time.detachedScheduler().schedule(this::sweep, LEASE.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private synchronized void sweep() {
+        entries.forEach((id, entry) -> {
+            if (time.since(entry.renewed()).compareTo(LEASE) >= 0) {
+                uncount(entries.remove(id));
+            }
+        });
+        if (warnings > MAX_LOGGED_PER_LEASE) {
+            LOG.warn("{} more workflows could not go on", warnings - MAX_LOGGED_PER_LEASE);
+        }
+        warnings = 0;
+        isSweepScheduled = false;
+        if (!entries.isEmpty()) {
+            scheduleSweep();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.workflow.internal.core.Refusal;
+
+/** The ids of workflows become those of actors, and parts of the names of reminders. */
+final class InstanceIds {
+
+    /** Leaves room in the name of a job for namespace, application and task. */
+    static final int MAX_LENGTH = 256;
+
+    private InstanceIds() {}
+
+    /** @throws WorkflowException if the id is not valid */
+    static String check(String id) {
+        boolean hasForbidden = id.codePoints().anyMatch(c -> c < 0x20 || c == 0x7f || "#?/\\".indexOf(c) >= 0);
+        if (id.isEmpty()
+                || id.length() > MAX_LENGTH
+                || id.equals(".")
+                || id.equals("..")
+                || id.contains("||")
+                || hasForbidden) {
+            throw Refusal.INVALID.exception(
+                    "the instance id is not allowed (expected: 1 to " + MAX_LENGTH
+                            + " characters, without # ? / \\ || and control characters): ",
+                    null);
+        }
+        return id;
+    }
+}

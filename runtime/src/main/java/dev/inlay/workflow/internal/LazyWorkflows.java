@@ -1,0 +1,93 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorRegistry;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.block.BlockClients;
+import dev.inlay.block.BlockContext;
+import dev.inlay.block.BlockInstance;
+import dev.inlay.component.Resource;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** The workflows of one runtime. Thread-safe. */
+public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifests> {
+
+    private final BlockContext context;
+    private WorkflowSettings settings;
+    private List<Resource> accessPolicies = List.of();
+    private @Nullable BlockClients blocks;
+    private volatile @Nullable WorkflowEngine engine;
+
+    LazyWorkflows(BlockContext context, WorkflowSettings settings) {
+        this.context = context;
+        this.settings = settings;
+    }
+
+    /** See {@link WorkflowSettings#writesDaprReminders}. To be called before the engine is used. */
+    public synchronized void writeDaprReminders(boolean writes) {
+        settings = settings.withDaprReminders(writes);
+    }
+
+    /** @throws dev.inlay.error.InlayException if this instance cannot have actors */
+    public WorkflowEngine engine() {
+        WorkflowEngine created = engine;
+        return created == null ? create() : created;
+    }
+
+    private synchronized WorkflowEngine create() {
+        WorkflowEngine created = engine;
+        if (created == null) {
+            BlockClients clients = Objects.requireNonNull(blocks);
+            RuntimeActors actors = clients.client(RuntimeActors.class);
+            actors.checkAvailable();
+            created = new WorkflowEngine(context, settings, actors, clients.client(ActorRegistry.class));
+            created.access().update(accessPolicies);
+            engine = created;
+        }
+        return created;
+    }
+
+    /** The number of workers that are connected to this instance. */
+    public int workers() {
+        WorkflowEngine created = engine;
+        return created == null ? 0 : created.workers().count();
+    }
+
+    @Override
+    public List<Object> clients() {
+        return List.of(this);
+    }
+
+    @Override
+    public synchronized void connect(BlockClients clients) {
+        blocks = clients;
+    }
+
+    /** The other settings are those of the Configuration, whose change restarts the runtime. */
+    @Override
+    public synchronized void reload(WorkflowBlock.Manifests manifests) {
+        accessPolicies = manifests.accessPolicies();
+        WorkflowEngine created = engine;
+        if (created != null) {
+            created.access().update(accessPolicies);
+        }
+    }
+
+    @Override
+    public Mono<Void> drainInbound() {
+        WorkflowEngine created = engine;
+        return created == null ? Mono.empty() : created.drain();
+    }
+
+    @Override
+    public Mono<Void> endInbound() {
+        return Mono.fromRunnable(() -> {
+            WorkflowEngine created = engine;
+            if (created != null) {
+                created.close();
+            }
+        });
+    }
+}

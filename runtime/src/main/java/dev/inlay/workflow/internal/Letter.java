@@ -1,0 +1,47 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Arrival;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.MonoSink;
+
+/**
+ * A request in the mailbox of a workflow.
+ *
+ * @param number counts the letters of one activation
+ * @param sender waits for the acknowledgement; null for an event that the workflow has given itself
+ */
+record Letter(long number, Content content, @Nullable MonoSink<Void> sender) {
+
+    /** What is asked for. */
+    sealed interface Content {}
+
+    record Event(Arrival arrival) implements Content {}
+
+    /** A guard, or a reminder by which daprd runs the inbox. */
+    record Wake(String reminder) implements Content {}
+
+    /**
+     * @param force also if the workflow has not ended
+     * @param isWithParent whether the parent is purged too, and so needs no result
+     */
+    record Purge(boolean force, boolean isWithParent, boolean isByRetention) implements Content {}
+
+    /** Is acknowledged if the workflow has the result of this task, and refused otherwise. */
+    record Inquiry(HistoryEvent task) implements Content {}
+
+    record Fork(BackendWorkflowState state) implements Content {}
+
+    void acknowledge() {
+        if (sender != null) {
+            sender.success();
+        }
+    }
+
+    void refuse(Throwable reason) {
+        if (sender != null) {
+            sender.error(reason);
+        }
+    }
+}

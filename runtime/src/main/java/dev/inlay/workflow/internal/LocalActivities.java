@@ -1,0 +1,199 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.protocol.internal.workflow.ActivityReport;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Events;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * The activities that the workers of this instance run. They go on when their workflow is deactivated or moves, and their results follow
+ * it. Thread-safe.
+ */
+final class LocalActivities {
+
+    /** How often a workflow that has left this instance hears of its activities here. */
+    static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
+
+    /** Deliveries that fail for a shorter time are usual while actors move. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** An activity has no time limit. But a result that gRPC has refused for its size looks the same as one that is yet to come. */
+    private static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
+
+    private final Worker worker;
+    private final Messenger messenger;
+    private final Hindrances hindrances;
+    private final int slots;
+    private final TimeSource time;
+    private final Sinks.Empty<Void> drained = Sinks.empty();
+
+    // Guarded by this.
+    private final Map<String, OfWorkflow> running = new HashMap<>();
+    private int count;
+    private volatile boolean isDraining;
+    private volatile boolean isClosed;
+
+    /**
+     * @param ran completes when the code has ended, and fails if it could not be run
+     * @param delivered completes when the workflow has stored the result, or does not want it
+     */
+    record Execution(Activity activity, Mono<Void> ran, Mono<Void> delivered) {}
+
+    private record Key(String appId, long generation, String executionId, int taskId) {}
+
+    private static final class OfWorkflow {
+
+        final Map<Key, Execution> executions = new HashMap<>();
+
+        @Nullable Disposable reports;
+    }
+
+    LocalActivities(Worker worker, Messenger messenger, Hindrances hindrances, int slots, TimeSource time) {
+        this.worker = worker;
+        this.messenger = messenger;
+        this.hindrances = hindrances;
+        this.slots = slots;
+        this.time = time;
+    }
+
+    synchronized boolean hasFreeSlot() {
+        return count < slots;
+    }
+
+    private static Key key(Activity activity) {
+        return new Key(
+                activity.appId(),
+                activity.generation(),
+                activity.executionId(),
+                activity.task().getEventId());
+    }
+
+    /** Null unless the activity is running here. */
+    synchronized @Nullable Execution find(Activity activity) {
+        OfWorkflow all = running.get(activity.instanceId());
+        Execution execution = all == null ? null : all.executions.get(key(activity));
+        return execution != null && Reminders.isSame(execution.activity().task(), activity.task()) ? execution : null;
+    }
+
+    /**
+     * Runs an activity, unless it is running.
+     *
+     * @throws NoWorkerException if the runtime is stopping
+     */
+    Execution run(Activity activity) {
+        Sinks.Empty<Void> ran = Sinks.empty();
+        Sinks.Empty<Void> delivered = Sinks.empty();
+        Execution execution = new Execution(activity, ran.asMono(), delivered.asMono());
+        synchronized (this) {
+            Execution known = find(activity);
+            if (known != null) {
+                return known;
+            } else if (isDraining) {
+                throw new NoWorkerException();
+            }
+            running.computeIfAbsent(activity.instanceId(), absent -> new OfWorkflow())
+                    .executions
+                    .put(key(activity), execution);
+            count++;
+        }
+        Overdue.watch(worker.run(activity), OVERDUE_AFTER, time, () -> reportOverdue(activity))
+                .doOnSuccess(response -> ran.tryEmitEmpty())
+                .doOnError(HinderedException.class, error -> hindrances.report(activity.instanceId(), error))
+                .doOnError(ran::tryEmitError)
+                .flatMap(response -> deliver(activity, Events.result(activity.task(), response, time.now())))
+                .doOnTerminate(() -> remove(execution))
+                .subscribe(null, delivered::tryEmitError, delivered::tryEmitEmpty);
+        return execution;
+    }
+
+    private void reportOverdue(Activity activity) {
+        hindrances.report(
+                activity.instanceId(),
+                Hindrance.NO_REPLY,
+                "the activity '" + activity.task().getTaskScheduled().getName() + "' has not answered for over "
+                        + OVERDUE_AFTER.toMinutes() + " minutes (cure: none if it is that long; otherwise look in the"
+                        + " worker's log for a result above the max body size, and restart the worker)");
+    }
+
+    private Mono<Void> deliver(Activity activity, HistoryEvent result) {
+        long start = time.nanoTime();
+        return messenger
+                .deliverIfExists(
+                        activity.appId(),
+                        activity.instanceId(),
+                        new Arrival(result, activity.generation(), activity.executionId()))
+                .doOnError(error -> {
+                    if (time.since(start).compareTo(PATIENCE) > 0) {
+                        hindrances.report(
+                                activity.instanceId(),
+                                Hindrance.DELIVERY,
+                                "the result of the activity '"
+                                        + activity.task().getTaskScheduled().getName() + "' does not reach it: "
+                                        + ErrorMessages.of(error));
+                    }
+                })
+                .retryWhen(messenger.untilAnswered(() -> !isClosed));
+    }
+
+    private synchronized void remove(Execution execution) {
+        String instanceId = execution.activity().instanceId();
+        OfWorkflow all = running.get(instanceId);
+        if (all != null && all.executions.remove(key(execution.activity()), execution) && all.executions.isEmpty()) {
+            running.remove(instanceId);
+            if (all.reports != null) {
+                all.reports.dispose();
+            }
+        }
+        if (--count == 0 && isDraining) {
+            drained.tryEmitEmpty();
+        }
+    }
+
+    /** The workflow is not active here any more. Its next activation would run its activities again, unless it hears of them. */
+    synchronized void workflowLeft(String instanceId) {
+        OfWorkflow all = running.get(instanceId);
+        if (all != null && all.reports == null) {
+            all.reports = Flux.interval(Duration.ZERO, REPORT_INTERVAL, time.scheduler())
+                    .onBackpressureDrop()
+                    .takeWhile(tick -> !isClosed)
+                    .concatMap(tick -> report(instanceId, all), 0)
+                    .subscribe();
+        }
+    }
+
+    private Mono<Void> report(String instanceId, OfWorkflow all) {
+        Map<String, ActivityReport.Builder> byRun = new HashMap<>();
+        synchronized (this) {
+            // The others have a reminder, which their workflow can see.
+            all.executions.keySet().stream()
+                    .filter(key -> !key.executionId().isEmpty())
+                    .forEach(key -> byRun.computeIfAbsent(key.executionId(), id -> ActivityReport.newBuilder()
+                                    .setExecutionId(id))
+                            .addTaskIds(key.taskId()));
+        }
+        return Flux.fromIterable(byRun.values())
+                .flatMap(report -> messenger.report(instanceId, report.build()).onErrorComplete())
+                .then();
+    }
+
+    /** Refuses further activities, and completes when the others have ended. */
+    synchronized Mono<Void> drain() {
+        isDraining = true;
+        return count == 0 ? Mono.empty() : drained.asMono();
+    }
+
+    void close() {
+        isDraining = true;
+        isClosed = true;
+    }
+}

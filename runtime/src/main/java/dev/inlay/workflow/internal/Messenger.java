@@ -1,0 +1,166 @@
+package dev.inlay.workflow.internal;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.protocol.internal.workflow.ActivityReport;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Run;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** Calls the actors of workflows, in Inlay or daprd. Each call is one attempt. An empty app id stands for this application. */
+final class Messenger {
+
+    private static final MessageHeaders PROTOBUF = MessageHeaders.of("content-type", "application/x-protobuf");
+
+    private final RuntimeActors actors;
+    private final ActorTypes types;
+    private final Reminders reminders;
+    private final int maxBodySize;
+    private final TimeSource time;
+
+    Messenger(RuntimeActors actors, ActorTypes types, Reminders reminders, int maxBodySize, TimeSource time) {
+        this.reminders = reminders;
+        this.actors = actors;
+        this.types = types;
+        this.maxBodySize = maxBodySize;
+        this.time = time;
+    }
+
+    boolean isOwn(String appId) {
+        return types.isOwn(appId);
+    }
+
+    Mono<Void> start(String appId, HistoryEvent start) {
+        String id = start.getExecutionStarted().getWorkflowInstance().getInstanceId();
+        return call(
+                        appId,
+                        id,
+                        Protocol.CREATE,
+                        PROTOBUF,
+                        CreateWorkflowInstanceRequest.newBuilder()
+                                .setStartEvent(start)
+                                .build())
+                .then();
+    }
+
+    Mono<Void> deliver(String appId, String instanceId, Arrival arrival) {
+        MessageHeaders.Builder headers = PROTOBUF.toBuilder();
+        if (arrival.generation() > 0) {
+            headers.set(Protocol.GENERATION, Long.toString(arrival.generation()));
+        }
+        if (!arrival.executionId().isEmpty()) {
+            headers.set(Protocol.EXECUTION_ID, arrival.executionId());
+        }
+        HistoryEvent event = arrival.event();
+        return call(appId, instanceId, Protocol.ADD_EVENT, headers.build(), event)
+                .then()
+                // daprd with an access policy takes the result of another application's activity only from a reminder.
+                .onErrorResume(
+                        error -> (event.hasTaskCompleted() || event.hasTaskFailed()) && WorkflowAccess.isDenial(error),
+                        denied -> reminders.createResult(new ActorKey(types.workflows(appId), instanceId), event));
+    }
+
+    /** For a workflow that may have been purged. */
+    Mono<Void> deliverIfExists(String appId, String instanceId, Arrival arrival) {
+        return deliver(appId, instanceId, arrival).onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND);
+    }
+
+    Mono<Void> purge(String instanceId, boolean force, boolean isByRetention) {
+        return call("", instanceId, Protocol.PURGE, purgeHeaders(force, isByRetention), Empty.getDefaultInstance())
+                // daprd knows no force in this method, so the call has to wait for the termination.
+                .onErrorMap(
+                        error -> force && Refusal.of(error) == Refusal.NOT_COMPLETED,
+                        error -> Refusal.RETRY.exception("the workflow has not ended yet: ", error))
+                .then();
+    }
+
+    /** Returns the number of workflows that were purged. */
+    Mono<Integer> purgeTree(String appId, String instanceId, boolean force) {
+        return call(appId, instanceId, Protocol.PURGE_TREE, purgeHeaders(force, false), Empty.getDefaultInstance())
+                .flatMap(response -> response.body().toBytes(maxBodySize))
+                .map(body ->
+                        Protocol.parse(PurgeInstancesResponse.parser(), body).getDeletedInstanceCount());
+    }
+
+    private static MessageHeaders purgeHeaders(boolean force, boolean isByRetention) {
+        return PROTOBUF.toBuilder()
+                .set(Protocol.FORCE, Boolean.toString(force))
+                .set(Protocol.BY_RETENTION, Boolean.toString(isByRetention))
+                .build();
+    }
+
+    Mono<Void> rerun(String instanceId, BackendWorkflowState fork) {
+        return call("", instanceId, Protocol.RERUN, PROTOBUF, fork).then();
+    }
+
+    Mono<Void> report(String instanceId, ActivityReport report) {
+        return call("", instanceId, Protocol.REPORT_ACTIVITIES, PROTOBUF, report)
+                .then();
+    }
+
+    /** Whether the workflow is known to have the result of an activity. daprd does not say. Never fails. */
+    Mono<Boolean> hasResult(Activity activity) {
+        return call(activity.appId(), activity.instanceId(), Protocol.CHECK_RESULT, PROTOBUF, activity.task())
+                .thenReturn(true)
+                .onErrorReturn(false);
+    }
+
+    /** Completes when the activity has its reminder. */
+    Mono<Void> execute(Run run, HistoryEvent task) {
+        return call(types.activity(run, task), Protocol.EXECUTE, PROTOBUF, task).then();
+    }
+
+    private Mono<InvokeResponse> call(
+            String appId, String instanceId, String method, MessageHeaders headers, Message body) {
+        return Mono.defer(
+                () -> call(new ActorKey(types.workflows(appId), InstanceIds.check(instanceId)), method, headers, body));
+    }
+
+    private Mono<InvokeResponse> call(ActorKey actor, String method, MessageHeaders headers, Message body) {
+        return Mono.defer(() -> actors.invoke(actor, request(method, headers, body)))
+                .onErrorMap(PeerFailures::fromPeer);
+    }
+
+    private static InvokeRequest request(String method, MessageHeaders headers, Message body) {
+        return new InvokeRequest("", "POST", method, "", headers, MessageBody.of(body.toByteArray()), method);
+    }
+
+    /** The statuses that the host of a workflow reports, wherever it moves. Never ends. */
+    Flux<WorkflowMetadata> statuses(String instanceId) {
+        return Flux.defer(() -> actors.follow(
+                        types.workflow(instanceId),
+                        request(Protocol.WAIT_FOR_STATUS, PROTOBUF, Empty.getDefaultInstance())))
+                .concatMap(response -> response.body().toBytes(Integer.MAX_VALUE), 0)
+                .map(body -> Protocol.parse(WorkflowMetadata.parser(), body));
+    }
+
+    /** Repeats a call until it succeeds or is refused for good. Calls of workflows can be repeated without harm. */
+    Retry untilAnswered(BooleanSupplier isWanted) {
+        return Retry.backoff(Long.MAX_VALUE, Duration.ofMillis(50))
+                .maxBackoff(Duration.ofSeconds(5))
+                .scheduler(time.scheduler())
+                .filter(error -> isTransient(error) && isWanted.getAsBoolean());
+    }
+
+    static boolean isTransient(Throwable error) {
+        Refusal refusal = Refusal.of(error);
+        return refusal == null || refusal == Refusal.RETRY;
+    }
+}

@@ -1,0 +1,80 @@
+package dev.inlay.workflow.internal;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Refusal;
+import java.util.Objects;
+import reactor.core.publisher.Mono;
+
+/** The methods and headers of Dapr's actors for workflows, and Inlay's additions, which daprd ignores or refuses. */
+final class Protocol {
+
+    static final String CREATE = "CreateWorkflowInstance";
+    static final String ADD_EVENT = "AddWorkflowEvent";
+    static final String PURGE = "PurgeWorkflowState";
+    static final String PURGE_TREE = "RecursivePurgeWorkflowState";
+    static final String FORK = "ForkWorkflowHistory";
+    static final String RERUN = "RerunWorkflowInstance";
+    static final String WAIT_FOR_STATUS = "WaitForRuntimeStatus";
+    static final String EXECUTE = "Execute";
+    static final String CHECK_RESULT = "InlayCheckResult";
+    static final String REPORT_ACTIVITIES = "InlayReportActivities";
+
+    static final String FORCE = "PurgeForce";
+    static final String BY_RETENTION = "PurgeRetentionCall";
+
+    /** The two fields of an {@link Arrival} beside its event. */
+    static final String GENERATION = "inlay-workflow-generation";
+
+    static final String EXECUTION_ID = "inlay-workflow-execution-id";
+
+    private Protocol() {}
+
+    static boolean has(InvokeRequest request, String flag) {
+        return "true".equals(request.headers().first(flag));
+    }
+
+    static <M> M parse(Parser<M> parser, InvokeRequest request) {
+        return parse(parser, body(request));
+    }
+
+    static byte[] body(InvokeRequest request) {
+        return Objects.requireNonNullElse(request.body().bufferedBytes(), new byte[0]);
+    }
+
+    /** @throws WorkflowException if the bytes are no such message */
+    static <M> M parse(Parser<M> parser, byte[] bytes) {
+        try {
+            return parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw Refusal.INVALID.exception("a message cannot be read (" + e.getMessage() + "): ", e);
+        }
+    }
+
+    static InvokeResponse response(byte[] body) {
+        return new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(body));
+    }
+
+    static Mono<InvokeResponse> acknowledge(Mono<Void> work) {
+        return work.thenReturn(new InvokeResponse(200, MessageHeaders.empty(), MessageBody.empty()));
+    }
+
+    /** A response of a stream. daprd checks its type. */
+    static InvokeResponse typedResponse(Message message) {
+        JobData typed = data(message);
+        return new InvokeResponse(
+                200, MessageHeaders.empty(), MessageBody.of(typed.value()).withType(typed.type()));
+    }
+
+    static JobData data(Message message) {
+        return new JobData(
+                "type.googleapis.com/" + message.getDescriptorForType().getFullName(), message.toByteArray());
+    }
+}

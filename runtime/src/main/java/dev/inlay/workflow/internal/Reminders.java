@@ -1,0 +1,186 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorKey;
+import dev.inlay.message.RandomIds;
+import dev.inlay.protocol.internal.workflow.ActivityInvocation;
+import dev.inlay.protocol.internal.workflow.DurableTimer;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.scheduler.FailurePolicy;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Run;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The reminders of workflows. Each fires once, and is retried until it succeeds. Thread-safe. */
+final class Reminders {
+
+    /** The beginnings of Dapr's names. With each of the first two, daprd runs what is in the inbox. */
+    static final String START = "start";
+
+    static final String NEW_EVENT = "new-event";
+    static final String TIMER = "timer-";
+    static final String RESULT = "activity-result";
+
+    private static final String RUN_ACTIVITY = "run-activity";
+    private static final String RETENTION = "retention";
+    private static final FailurePolicy FOR_EVER = new FailurePolicy.Constant(Duration.ofSeconds(1), null);
+
+    private final JobScheduler scheduler;
+    private final ActorTypes types;
+    private final boolean hasDaprNames;
+    private final TimeSource time;
+
+    Reminders(JobScheduler scheduler, ActorTypes types, boolean hasDaprNames, TimeSource time) {
+        this.scheduler = scheduler;
+        this.types = types;
+        this.hasDaprNames = hasDaprNames;
+        this.time = time;
+    }
+
+    /** Whether other instances can get the reminders. */
+    boolean areShared() {
+        return scheduler.isShared();
+    }
+
+    Mono<Void> create(String instanceId, String name, Instant due) {
+        return scheduler.schedule(job(key(types.workflow(instanceId), name), due, JobData.NONE), true);
+    }
+
+    Mono<Void> delete(String instanceId, String name) {
+        return scheduler.delete(key(types.workflow(instanceId), name));
+    }
+
+    Mono<Void> createStartTimer(Run run) {
+        return create(
+                run.instanceId(),
+                START + "-" + shortId(run),
+                Events.instant(run.start().getScheduledStartTimestamp()));
+    }
+
+    Mono<Void> createTimer(Run run, HistoryEvent timer) {
+        HistoryEvent fired = Events.fired(timer, Events.instant(timer.getTimestamp()));
+        JobData data = Protocol.data(DurableTimer.newBuilder()
+                .setTimerEvent(fired)
+                .setGeneration(run.generation())
+                .build());
+        return scheduler.schedule(
+                job(timerKey(run, timer), Events.instant(timer.getTimerCreated().getFireAt()), data), true);
+    }
+
+    Mono<Void> deleteTimer(Run run, HistoryEvent timer) {
+        return scheduler.delete(timerKey(run, timer));
+    }
+
+    /** With a name of its own for each run, a late deletion cannot hit the timer of the next run. */
+    private JobKey timerKey(Run run, HistoryEvent timer) {
+        return key(
+                types.workflow(run.instanceId()),
+                TIMER + timer.getEventId() + (hasDaprNames ? "" : "-" + shortId(run)));
+    }
+
+    /** Whether the timers of a run can be deleted while the next run creates its own. */
+    boolean areTimersDistinct() {
+        return !hasDaprNames;
+    }
+
+    private static String shortId(Run run) {
+        return Integer.toHexString(run.executionId().hashCode());
+    }
+
+    Mono<Void> createActivity(Run run, HistoryEvent task) {
+        return createActivity(types.activity(run, task), task);
+    }
+
+    /** Leaves the reminder of the same activity as it is: replacing one that is running would run the activity again. */
+    Mono<Void> createActivity(ActorKey actor, HistoryEvent task) {
+        JobKey key = key(actor, RUN_ACTIVITY);
+        Job job = job(
+                key,
+                time.now(),
+                Protocol.data(
+                        ActivityInvocation.newBuilder().setHistoryEvent(task).build()));
+        return scheduler
+                .schedule(job, false)
+                .onErrorResume(
+                        error -> error instanceof JobSchedulerException rejected
+                                && rejected.reason() == JobSchedulerException.Reason.EXISTS,
+                        exists -> scheduler
+                                .get(key)
+                                .filter(other -> !isSame(taskOf(other.data().value()), task))
+                                .flatMap(ofEarlierRun -> scheduler.schedule(job, true)));
+    }
+
+    /** Dapr sends and stores the event of an activity with or without an envelope. */
+    static HistoryEvent taskOf(byte[] bytes) {
+        // The first field is a number in the event, and a message in the envelope.
+        ActivityInvocation envelope =
+                bytes.length > 0 && bytes[0] == 0x0a ? Protocol.parse(ActivityInvocation.parser(), bytes) : null;
+        return envelope == null ? Protocol.parse(HistoryEvent.parser(), bytes) : envelope.getHistoryEvent();
+    }
+
+    /** A step that is repeated gives its activities another time and trace. */
+    static boolean isSame(HistoryEvent one, HistoryEvent other) {
+        return one.getTaskScheduled().toBuilder()
+                .clearParentTraceContext()
+                .build()
+                .equals(other.getTaskScheduled().toBuilder()
+                        .clearParentTraceContext()
+                        .build());
+    }
+
+    Mono<Boolean> hasActivity(Run run, HistoryEvent task) {
+        return scheduler
+                .get(key(types.activity(run, task), RUN_ACTIVITY))
+                .filter(job -> isSame(taskOf(job.data().value()), task))
+                .hasElement();
+    }
+
+    /** Delivers the result of an activity to a workflow of any application. */
+    Mono<Void> createResult(ActorKey workflow, HistoryEvent result) {
+        return Mono.defer(() -> scheduler.schedule(
+                job(key(workflow, RESULT + "-" + RandomIds.uuid()), time.now(), Protocol.data(result)), true));
+    }
+
+    Mono<Void> schedulePurge(String instanceId, Instant due) {
+        return scheduler.schedule(job(retentionKey(instanceId), due, JobData.NONE), true);
+    }
+
+    /** Deletes what a workflow that is purged has left in this application. */
+    Mono<Void> deleteAll(Run run, List<HistoryEvent> openTasks, boolean withRetention) {
+        Flux<JobKey> ofTasks = Flux.fromIterable(openTasks)
+                .filter(task -> task.hasTimerCreated()
+                        || (task.hasTaskScheduled()
+                                && types.isOwn(task.getRouter().getTargetAppID())))
+                .map(task ->
+                        task.hasTimerCreated() ? timerKey(run, task) : key(types.activity(run, task), RUN_ACTIVITY));
+        Flux<JobKey> others = Flux.concat(
+                Mono.justOrEmpty(withRetention ? retentionKey(run.instanceId()) : null),
+                Mono.justOrEmpty(
+                        run.start().hasScheduledStartTimestamp()
+                                ? key(types.workflow(run.instanceId()), START + "-" + shortId(run))
+                                : null));
+        return ofTasks.concatWith(others).flatMap(scheduler::delete, 16).then();
+    }
+
+    private JobKey retentionKey(String instanceId) {
+        return key(new ActorKey(types.retention(), instanceId), RETENTION);
+    }
+
+    private static JobKey key(ActorKey actor, String name) {
+        return new JobKey(JobTarget.actor(actor.type(), actor.id()), name);
+    }
+
+    private static Job job(JobKey key, Instant due, JobData data) {
+        return new Job(key, null, due.toString(), null, null, data, FOR_EVER);
+    }
+}

@@ -1,0 +1,247 @@
+package dev.inlay.workflow.internal;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import com.google.protobuf.StringValue;
+import dev.inlay.actor.RawActorClient.StateChange;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RecentEvents;
+import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
+import dev.inlay.state.StateValue;
+import dev.inlay.state.StoredValue;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Refusal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Dapr's keys of a workflow, and their values. {@code metadata} says how many events there are, so keys beyond that do not count. */
+final class StateLayout {
+
+    static final String METADATA = "metadata";
+
+    private static final String CUSTOM_STATUS = "customStatus";
+    private static final String PROPAGATED_HISTORY = "propagated-history";
+    private static final String RECENT_EVENTS = "inlay.recent-events";
+    private static final String HISTORY = "history-";
+    private static final String INBOX = "inbox-";
+
+    /** daprd does not purge the key, and its content matters for minutes. */
+    private static final Map<String, String> EXPIRING = Map.of("ttlInSeconds", "3600");
+
+    /** Metadata with more is damaged, and reading its keys would exhaust the heap. */
+    private static final int MAX_EVENTS = 1_000_000;
+
+    private StateLayout() {}
+
+    /**
+     * The writes of a commit. A store with small transactions can take them in three parts.
+     *
+     * @param hidden do not count until the metadata is written
+     * @param atomic end with the metadata
+     * @param obsolete do not count any more after that
+     */
+    record Writes(
+            List<StateChange> hidden,
+            List<StateChange> atomic,
+            List<StateChange> obsolete,
+            @Nullable StateValue metadata) {
+
+        List<StateChange> all() {
+            return Stream.of(hidden, atomic, obsolete).flatMap(List::stream).toList();
+        }
+    }
+
+    static Writes writes(Instance before, Commit commit) {
+        List<StateChange> hidden = new ArrayList<>();
+        List<StateChange> atomic = new ArrayList<>();
+        List<StateChange> obsolete = new ArrayList<>();
+        int oldHistory = before.history().events().size();
+        int first = commit.generation() == before.generation() ? oldHistory : 0;
+        int newHistory = first + commit.appended().size();
+        for (int i = first; i < newHistory; i++) {
+            (i < oldHistory ? atomic : hidden)
+                    .add(set(key(HISTORY, i), commit.appended().get(i - first)));
+        }
+        for (int i = before.keptOfInbox(commit); i < commit.inbox().size(); i++) {
+            (i < before.inbox().size() ? atomic : hidden)
+                    .add(set(key(INBOX, i), commit.inbox().get(i)));
+        }
+        delete(obsolete, HISTORY, newHistory, oldHistory);
+        delete(obsolete, INBOX, commit.inbox().size(), before.inbox().size());
+        // daprd expects the key beside every history.
+        if ((oldHistory == 0 && newHistory > 0) || !Objects.equals(before.customStatus(), commit.customStatus())) {
+            atomic.add(set(
+                    CUSTOM_STATUS,
+                    Objects.requireNonNullElse(commit.customStatus(), StringValue.getDefaultInstance())));
+        }
+        RecentEvents recent = commit.recentEvents();
+        if (recent != null && !recent.equals(before.recentEvents())) {
+            atomic.add(new StateChange(
+                    RECENT_EVENTS,
+                    recent.getTimesCount() == 0 ? null : StateValue.raw(recent.toByteArray()),
+                    EXPIRING));
+        }
+        StateChange metadata = set(
+                METADATA,
+                BackendWorkflowStateMetadata.newBuilder()
+                        .setGeneration(commit.generation())
+                        .setHistoryLength(newHistory)
+                        .setInboxLength(commit.inbox().size())
+                        .build());
+        atomic.add(metadata);
+        return new Writes(hidden, atomic, obsolete, metadata.value());
+    }
+
+    static Writes purge(Instance instance) {
+        List<StateChange> obsolete = new ArrayList<>();
+        delete(obsolete, HISTORY, 0, instance.history().events().size());
+        delete(obsolete, INBOX, 0, instance.inbox().size());
+        List<StateChange> atomic = Stream.of(CUSTOM_STATUS, PROPAGATED_HISTORY, RECENT_EVENTS, METADATA)
+                .map(key -> new StateChange(key, null, Map.of()))
+                .toList();
+        return new Writes(List.of(), atomic, obsolete, null);
+    }
+
+    private static StateChange set(String key, Message value) {
+        return new StateChange(key, StateValue.raw(value.toByteArray()), Map.of());
+    }
+
+    private static void delete(List<StateChange> changes, String prefix, int from, int to) {
+        for (int i = from; i < to; i++) {
+            changes.add(new StateChange(key(prefix, i), null, Map.of()));
+        }
+    }
+
+    private static String key(String prefix, int index) {
+        String digits = Integer.toString(index);
+        return prefix + "0".repeat(Math.max(0, 6 - digits.length())) + digits;
+    }
+
+    /** Early versions of Dapr wrote JSON. */
+    static BackendWorkflowStateMetadata metadata(String id, byte[] bytes) {
+        BackendWorkflowStateMetadata metadata;
+        if (bytes.length > 0 && bytes[0] == '{') {
+            Map<?, ?> fields = Objects.requireNonNull(JsonCodec.standard().decode(bytes, Map.class));
+            metadata = BackendWorkflowStateMetadata.newBuilder()
+                    .setInboxLength(number(fields, "InboxLength"))
+                    .setHistoryLength(number(fields, "HistoryLength"))
+                    .setGeneration(number(fields, "Generation"))
+                    .build();
+        } else {
+            metadata = parse(BackendWorkflowStateMetadata.parser(), id, METADATA, bytes);
+        }
+        if (metadata.getSignatureLength() > 0) {
+            throw Refusal.INVALID.exception(
+                    "the workflow '" + id
+                            + "' has a signed history, which Inlay cannot verify or continue (cure: let daprd finish it): ",
+                    null);
+        }
+        if (Long.compareUnsigned(metadata.getHistoryLength() | metadata.getInboxLength(), 2L * MAX_EVENTS) > 0) {
+            throw damaged(id, METADATA, "counts more than " + MAX_EVENTS + " events", null);
+        }
+        return metadata;
+    }
+
+    private static long number(Map<?, ?> fields, String name) {
+        return fields.get(name) instanceof Number number ? number.longValue() : 0;
+    }
+
+    /** Those that {@link #decode} needs. */
+    static List<String> keys(BackendWorkflowStateMetadata metadata) {
+        List<String> keys = new ArrayList<>(List.of(CUSTOM_STATUS));
+        if (metadata.getGeneration() > 1) {
+            keys.add(RECENT_EVENTS);
+        }
+        IntStream.range(0, (int) metadata.getHistoryLength()).forEach(i -> keys.add(key(HISTORY, i)));
+        IntStream.range(0, (int) metadata.getInboxLength()).forEach(i -> keys.add(key(INBOX, i)));
+        return keys;
+    }
+
+    /** @throws IllegalStateException if an event is missing or cannot be read */
+    static Instance decode(String id, BackendWorkflowStateMetadata metadata, Map<String, StoredValue> values) {
+        StoredValue status = values.get(CUSTOM_STATUS);
+        StoredValue recent = values.get(RECENT_EVENTS);
+        List<HistoryEvent> history = events(id, HISTORY, metadata.getHistoryLength(), values);
+        return new Instance(
+                id,
+                new Commit(
+                        metadata.getGeneration(),
+                        history,
+                        withUnfinishedStep(history, events(id, INBOX, metadata.getInboxLength(), values)),
+                        status == null ? null : customStatus(id, status.value().bytes()),
+                        recent == null
+                                ? null
+                                : parse(
+                                        RecentEvents.parser(),
+                                        id,
+                                        RECENT_EVENTS,
+                                        recent.value().bytes())));
+    }
+
+    /**
+     * daprd can store the first step of a generation without all of its tasks: if another application is not available, or after too many
+     * generations in a row. It leaves the old inbox then, whose first event the workflow would skip. In its place, an event without an
+     * effect makes the code run again and ask for the missing tasks.
+     */
+    private static List<HistoryEvent> withUnfinishedStep(List<HistoryEvent> history, List<HistoryEvent> inbox) {
+        if (inbox.isEmpty() || history.stream().noneMatch(HistoryEvent::hasExecutionStarted)) {
+            return inbox;
+        }
+        HistoryEvent first = inbox.get(0);
+        if (!first.hasExecutionStarted()
+                && (Events.resolvedTask(first) == null || history.stream().anyMatch(Events::isTask))) {
+            return inbox;
+        }
+        List<HistoryEvent> mended = new ArrayList<>(inbox);
+        mended.set(
+                0,
+                Events.at(Events.instant(history.get(history.size() - 1).getTimestamp()))
+                        .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
+                        .build());
+        return mended;
+    }
+
+    /** Early versions of Dapr wrote JSON. */
+    private static @Nullable StringValue customStatus(String id, byte[] bytes) {
+        if (bytes.length > 0 && bytes[0] == '"') {
+            return StringValue.of(Objects.requireNonNull(JsonCodec.standard().decode(bytes, String.class)));
+        }
+        return bytes.length == 0 ? null : parse(StringValue.parser(), id, CUSTOM_STATUS, bytes);
+    }
+
+    private static List<HistoryEvent> events(String id, String prefix, long count, Map<String, StoredValue> values) {
+        List<HistoryEvent> events = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            String key = key(prefix, i);
+            StoredValue stored = values.get(key);
+            if (stored == null) {
+                throw damaged(id, key, "is missing", null);
+            }
+            events.add(parse(HistoryEvent.parser(), id, key, stored.value().bytes()));
+        }
+        return events;
+    }
+
+    private static <M> M parse(Parser<M> parser, String id, String key, byte[] bytes) {
+        try {
+            return parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw damaged(id, key, "cannot be read", e);
+        }
+    }
+
+    private static IllegalStateException damaged(String id, String key, String fault, @Nullable Throwable cause) {
+        return new IllegalStateException(
+                "the state of the workflow '" + id + "' is damaged: its key '" + key + "' " + fault, cause);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** Decides when the code of a workflow runs, one step at a time. Only for tasks of the activation's {@link Serial}. */
+final class Steps {
+
+    /** How far the clock of the scheduler may be ahead. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    private final WorkflowActor.Parts parts;
+    private final Supplier<Instance> instance;
+    private final Mailbox mailbox;
+    private final Executor serial;
+    private @Nullable RunningStep running;
+
+    /** The code is stalled or has no worker. It is tried again when the guard fires, or a worker connects. */
+    private boolean isPaused;
+
+    /** The scheduled start whose reminder has fired. */
+    private @Nullable Instant dueStart;
+
+    Steps(WorkflowActor.Parts parts, Supplier<Instance> instance, Mailbox mailbox, Executor serial) {
+        this.parts = parts;
+        this.instance = instance;
+        this.mailbox = mailbox;
+        this.serial = serial;
+    }
+
+    @Nullable RunningStep running() {
+        return running;
+    }
+
+    boolean isRunning() {
+        return running != null;
+    }
+
+    /**
+     * Begins a step, if none is running and there are events for one.
+     *
+     * @param ahead see {@link RunningStep#start}
+     */
+    void begin(Function<Step, Mono<List<HistoryEvent>>> ahead) {
+        if (running != null) {
+            return;
+        }
+        List<HistoryEvent> pending = pending();
+        boolean terminates = Step.terminates(pending);
+        if (pending.isEmpty() || !isDue(pending) || (isPaused && !terminates)) {
+            return;
+        }
+        Step step =
+                new Step(instance.get(), pending, parts.rules(), parts.time().now());
+        running = new RunningStep(step, terminates, serial, parts);
+        running.start(ahead, () -> finish(true));
+    }
+
+    void finish(boolean pauses) {
+        running = null;
+        isPaused = pauses;
+    }
+
+    void cancel() {
+        if (running != null) {
+            running.cancel();
+            running = null;
+        }
+    }
+
+    void resume() {
+        isPaused = false;
+    }
+
+    void reminderFired(String reminder) {
+        resume();
+        if (running != null) {
+            running.reportIfSlow();
+        }
+        Instant start = instance.get().scheduledStart(instance.get().inbox());
+        if (reminder.startsWith(Reminders.START)
+                && start != null
+                && start.isBefore(parts.time().now().plus(CLOCK_SKEW))) {
+            dueStart = start;
+        }
+    }
+
+    /** Whether a termination waits for the code. */
+    boolean delayTermination() {
+        return running != null && !running.terminates() && !running.isReady() && Step.terminates(pending());
+    }
+
+    boolean isInboxDue() {
+        return !instance.get().inbox().isEmpty() && isDue(instance.get().inbox());
+    }
+
+    private List<HistoryEvent> pending() {
+        List<HistoryEvent> inbox = instance.get().inbox();
+        return parts.writesDaprReminders() || !mailbox.hasAccepted()
+                ? inbox
+                : Stream.concat(inbox.stream(), mailbox.acceptedEvents().stream())
+                        .toList();
+    }
+
+    private boolean isDue(List<HistoryEvent> pending) {
+        Instant start = instance.get().scheduledStart(pending);
+        return start == null
+                || start.equals(dueStart)
+                || !start.isAfter(parts.time().now())
+                || Step.terminates(pending);
+    }
+}

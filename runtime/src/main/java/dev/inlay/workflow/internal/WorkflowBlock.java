@@ -1,0 +1,37 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.block.BlockContext;
+import dev.inlay.block.BlockInstance;
+import dev.inlay.block.BlockManifests;
+import dev.inlay.block.BuildingBlock;
+import dev.inlay.component.Resource;
+import dev.inlay.component.ResourceKind;
+import java.util.List;
+import java.util.Set;
+
+/** The building block for workflows. The engine is created at its first use, so other applications do not load it. */
+public final class WorkflowBlock implements BuildingBlock<WorkflowBlock.Manifests> {
+
+    /** What the manifests say about workflows. The engine reads the access policies. */
+    public record Manifests(WorkflowSettings settings, List<Resource> accessPolicies) {}
+
+    @Override
+    public Set<ResourceKind> resourceKinds() {
+        return Set.of(ResourceKind.WORKFLOW_ACCESS_POLICY);
+    }
+
+    @Override
+    public Manifests read(BlockManifests manifests) {
+        return new Manifests(
+                WorkflowSettings.read(
+                        manifests.configuration().fields(manifests.faults()).child("workflow")),
+                manifests.resources(ResourceKind.WORKFLOW_ACCESS_POLICY));
+    }
+
+    @Override
+    public BlockInstance<Manifests> create(BlockContext context, Manifests manifests) {
+        LazyWorkflows workflows = new LazyWorkflows(context, manifests.settings());
+        workflows.reload(manifests);
+        return workflows;
+    }
+}

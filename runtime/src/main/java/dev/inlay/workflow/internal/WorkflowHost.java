@@ -1,0 +1,179 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorHost;
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.ActorMethodNotFoundException;
+import dev.inlay.actor.ActorTrigger;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.protocol.internal.workflow.ActivityReport;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
+import dev.inlay.protocol.internal.workflow.DurableTimer;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Refusal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Translates calls and reminders of Dapr's actor type for workflows into letters. Thread-safe. */
+final class WorkflowHost implements ActorHost {
+
+    /** By these reminders, daprd delivers the event in their data. */
+    private static final List<String> WITH_EVENT = List.of(Reminders.RESULT, "cascade-terminate");
+
+    private final RuntimeActors actors;
+    private final WorkflowActor.Parts parts;
+    private final LocalActivities activities;
+    private final Supplier<Workflows> client;
+    private final Map<String, WorkflowActor> active = new ConcurrentHashMap<>();
+
+    WorkflowHost(
+            RuntimeActors actors, WorkflowActor.Parts parts, LocalActivities activities, Supplier<Workflows> client) {
+        this.actors = actors;
+        this.parts = parts;
+        this.activities = activities;
+        this.client = client;
+    }
+
+    @Override
+    public boolean isInProcess() {
+        return true;
+    }
+
+    /** A workflow orders its letters itself, so that those that wait can share a commit. */
+    @Override
+    public boolean isReadOnly(String actorType, String method) {
+        return true;
+    }
+
+    private WorkflowActor activate(ActorKey key) {
+        return active.computeIfAbsent(key.id(), id -> new WorkflowActor(key, actors, parts));
+    }
+
+    /** Null unless the workflow is active here, and exists. */
+    @Nullable WorkflowMetadata status(String instanceId) {
+        WorkflowActor actor = active.get(instanceId);
+        return actor == null ? null : actor.status();
+    }
+
+    /** The current status if there is one, and each later one up to the end. Holds no activation. */
+    Flux<InvokeResponse> statuses(String instanceId) {
+        return client.get()
+                .localStatuses(instanceId)
+                .takeUntil(Workflows::hasEnded)
+                .onBackpressureLatest()
+                .map(Protocol::typedResponse);
+    }
+
+    void workerConnected() {
+        active.values().forEach(WorkflowActor::workerConnected);
+    }
+
+    @Override
+    public Mono<InvokeResponse> invoke(ActorKey key, InvokeRequest request) {
+        return Mono.defer(() -> {
+            WorkflowActor actor = activate(key);
+            boolean force = Protocol.has(request, Protocol.FORCE);
+            return switch (request.method()) {
+                case Protocol.CREATE -> send(actor, start(request));
+                case Protocol.ADD_EVENT -> send(actor, event(request));
+                case Protocol.RERUN ->
+                    send(actor, new Letter.Fork(Protocol.parse(BackendWorkflowState.parser(), request)));
+                case Protocol.CHECK_RESULT ->
+                    send(actor, new Letter.Inquiry(Protocol.parse(HistoryEvent.parser(), request)));
+                case Protocol.PURGE ->
+                    send(actor, new Letter.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION)));
+                case Protocol.PURGE_TREE ->
+                    client.get()
+                            .purgeChildren(key.id(), force)
+                            .flatMap(count -> actor.receive(new Letter.Purge(force, true, false))
+                                    .thenReturn(count + 1))
+                            .map(count -> Protocol.response(PurgeInstancesResponse.newBuilder()
+                                    .setDeletedInstanceCount(count)
+                                    .build()
+                                    .toByteArray()));
+                case Protocol.FORK ->
+                    Protocol.acknowledge(client.get()
+                            .rerun(Protocol.parse(RerunWorkflowFromEventRequest.parser(), request))
+                            .then());
+                case Protocol.REPORT_ACTIVITIES ->
+                    Protocol.acknowledge(Mono.fromRunnable(
+                            () -> actor.reports().add(Protocol.parse(ActivityReport.parser(), request))));
+                case Diagnosis.METHOD ->
+                    Mono.just(Protocol.response(
+                            parts.hindrances().explain(key.id()).getBytes(StandardCharsets.UTF_8)));
+                default -> Mono.error(new ActorMethodNotFoundException(key, request.method()));
+            };
+        });
+    }
+
+    private static Mono<InvokeResponse> send(WorkflowActor actor, Letter.Content content) {
+        return Protocol.acknowledge(actor.receive(content));
+    }
+
+    private static Letter.Event start(InvokeRequest request) {
+        HistoryEvent start =
+                Protocol.parse(CreateWorkflowInstanceRequest.parser(), request).getStartEvent();
+        if (!start.hasExecutionStarted()) {
+            throw Refusal.INVALID.exception("the start of a workflow is missing: ", null);
+        }
+        return new Letter.Event(Arrival.of(start));
+    }
+
+    private static Letter.Event event(InvokeRequest request) {
+        HistoryEvent event = Protocol.parse(HistoryEvent.parser(), request);
+        if (event.hasExecutionStarted()) {
+            throw Refusal.INVALID.exception("a workflow cannot be started by an event: ", null);
+        }
+        String generation = request.headers().first(Protocol.GENERATION);
+        return new Letter.Event(new Arrival(
+                event,
+                generation == null ? 0 : Long.parseLong(generation),
+                Objects.requireNonNullElse(request.headers().first(Protocol.EXECUTION_ID), "")));
+    }
+
+    @Override
+    public Mono<TriggerResult> trigger(ActorKey key, ActorTrigger trigger) {
+        return Mono.defer(() -> activate(key).receive(contentOf(trigger)))
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND)
+                .thenReturn(TriggerResult.CONTINUE);
+    }
+
+    private Letter.Content contentOf(ActorTrigger trigger) {
+        byte[] data = trigger.data().value();
+        if (trigger.name().startsWith(Reminders.TIMER)) {
+            DurableTimer timer = Protocol.parse(DurableTimer.parser(), data);
+            HistoryEvent fired = timer.getTimerEvent().toBuilder()
+                    .setTimestamp(Events.timestamp(parts.time().now()))
+                    .build();
+            return new Letter.Event(new Arrival(fired, timer.getGeneration(), ""));
+        }
+        return WITH_EVENT.stream().anyMatch(trigger.name()::startsWith)
+                ? new Letter.Event(Arrival.of(Protocol.parse(HistoryEvent.parser(), data)))
+                : new Letter.Wake(trigger.name());
+    }
+
+    @Override
+    public Mono<Void> deactivate(ActorKey key) {
+        return Mono.fromRunnable(() -> {
+            WorkflowActor actor = active.remove(key.id());
+            if (actor != null) {
+                actor.deactivate();
+            }
+            activities.workflowLeft(key.id());
+        });
+    }
+}

@@ -1,0 +1,207 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.protocol.internal.workflow.ActivityResponse;
+import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
+import dev.inlay.protocol.internal.workflow.ExecutionCompletedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.TraceContext;
+import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.telemetry.Telemetry;
+import dev.inlay.telemetry.internal.WorkflowListener;
+import dev.inlay.telemetry.internal.WorkflowTelemetry;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Episode;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.Step;
+import io.micrometer.tracing.Span;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import reactor.core.publisher.Mono;
+
+/** Turns what happens to workflows into metrics and spans. Thread-safe. */
+final class WorkflowObserver {
+
+    /** Dapr's names of operations. */
+    static final String ADD_EVENT = "add_event";
+
+    static final String PURGE = "purge_workflow";
+    private static final String CREATE = "create_workflow";
+
+    private final Telemetry telemetry;
+    private final WorkflowListener listener;
+    private final WorkflowSpans spans;
+    private final int maxBodySize;
+    private final TimeSource time;
+
+    WorkflowObserver(Telemetry telemetry, int maxBodySize, TimeSource time) {
+        WorkflowTelemetry workflows = WorkflowTelemetry.of(telemetry);
+        this.telemetry = telemetry;
+        this.listener = workflows.workflowListener();
+        this.spans = new WorkflowSpans(workflows.propagator());
+        this.maxBodySize = maxBodySize;
+        this.time = time;
+    }
+
+    WorkflowListener listener() {
+        return listener;
+    }
+
+    /** Observes a call of a client. */
+    <T> Mono<T> operation(String name, Mono<T> call) {
+        return Mono.defer(() -> {
+            long start = time.nanoTime();
+            return call.doOnSuccess(value -> listener.operationEnded(name, WorkflowListener.SUCCESS, time.since(start)))
+                    .doOnError(error -> listener.operationEnded(name, WorkflowListener.FAILED, time.since(start)));
+        });
+    }
+
+    /** Observes a start. The call gets the request with the context of its span, which continues the trace of the caller. */
+    <T> Mono<T> start(CreateInstanceRequest request, Function<CreateInstanceRequest, Mono<T>> call) {
+        if (!spans.areEnabled()) {
+            return operation(CREATE, call.apply(request));
+        }
+        return operation(CREATE, telemetry.traceHeaders().flatMap(current -> {
+            TraceContext caller =
+                    request.getParentTraceContext().getTraceParent().isEmpty()
+                            ? WorkflowSpans.context(
+                                    current.first(WorkflowSpans.TRACE_PARENT), current.first(WorkflowSpans.TRACE_STATE))
+                            : request.getParentTraceContext();
+            return Mono.using(
+                    () -> spans.start(caller, request.getName(), request.getInstanceId(), time.now()),
+                    span -> {
+                        TraceContext own = spans.contextOf(span);
+                        return call.apply(
+                                        own == null
+                                                ? request
+                                                : request.toBuilder()
+                                                        .setParentTraceContext(own)
+                                                        .build())
+                                .doOnError(span::error);
+                    },
+                    span -> WorkflowSpans.end(span, time.now()));
+        }));
+    }
+
+    Worker observe(Worker worker) {
+        return new Worker() {
+            @Override
+            public Mono<WorkflowResponse> run(Episode episode) {
+                return worker.run(episode)
+                        .doOnError(error -> listener.workflowEnded(
+                                episode.run().name(), WorkflowListener.RECOVERABLE, Duration.ZERO));
+            }
+
+            @Override
+            public Mono<ActivityResponse> run(Activity activity) {
+                return Mono.defer(() -> measured(
+                        activity.task().getTaskScheduled().getName(),
+                        spans.areEnabled() && activity.task().getTaskScheduled().hasParentTraceContext()
+                                ? traced(activity, worker)
+                                : worker.run(activity)));
+            }
+        };
+    }
+
+    private Mono<ActivityResponse> measured(String name, Mono<ActivityResponse> execution) {
+        long start = time.nanoTime();
+        return execution
+                .doOnNext(reply -> listener.activityEnded(
+                        name,
+                        reply.hasFailureDetails() ? WorkflowListener.FAILED : WorkflowListener.SUCCESS,
+                        time.since(start)))
+                .doOnError(error -> listener.activityEnded(name, WorkflowListener.RECOVERABLE, time.since(start)));
+    }
+
+    /** The worker gets the context of the activity's span, for those of its code. */
+    private Mono<ActivityResponse> traced(Activity activity, Worker worker) {
+        return Mono.using(
+                () -> spans.activity(activity, time.now()),
+                span -> {
+                    HistoryEvent.Builder task = activity.task().toBuilder();
+                    TraceContext own = spans.contextOf(span);
+                    if (own != null) {
+                        task.getTaskScheduledBuilder().setParentTraceContext(own);
+                    }
+                    return worker.run(new Activity(
+                                    activity.instanceId(), activity.generation(), activity.executionId(), task.build()))
+                            .doOnNext(reply -> {
+                                if (reply.hasFailureDetails()) {
+                                    WorkflowSpans.fail(span, reply.getFailureDetails());
+                                }
+                            })
+                            .doOnError(span::error);
+                },
+                span -> WorkflowSpans.end(span, time.now()));
+    }
+
+    /** The commit of the step is known. */
+    void stepEnded(Step step) {
+        Run run = step.run();
+        if (run != null) {
+            step.payloads()
+                    .forEach(payload -> listener.payloadMeasured(
+                            run.name(), payload.activity(), (double) payload.bytes() / maxBodySize));
+        }
+    }
+
+    /** @param before does not have the commit yet, which has been written */
+    void committed(Instance before, Commit commit) {
+        boolean isNewRun = commit.generation() != before.generation();
+        List<HistoryEvent> past = before.history().events();
+        Run previous = before.run();
+        if (isNewRun && previous != null && !past.isEmpty() && !before.hasEnded() && isTraced(previous)) {
+            WorkflowSpans.end(
+                    spans.run(previous, Events.instant(past.get(0).getTimestamp()), "CONTINUED_AS_NEW"), time.now());
+        }
+        Run run = previous;
+        for (HistoryEvent event : commit.appended()) {
+            if (event.hasExecutionStarted()) {
+                run = new Run(before.id(), commit.generation(), event.getExecutionStarted());
+            }
+            if (run == null) {
+                continue;
+            }
+            if (event.hasExecutionStarted() && !isNewRun) {
+                Instant due = Events.instant(
+                        run.start().hasScheduledStartTimestamp()
+                                ? run.start().getScheduledStartTimestamp()
+                                : event.getTimestamp());
+                listener.workflowBegan(run.name(), Duration.between(due, time.now()));
+            } else if (event.hasTimerFired() && isTraced(run)) {
+                HistoryEvent timer =
+                        before.history().openTask(event.getTimerFired().getTimerId());
+                if (timer != null) {
+                    WorkflowSpans.end(spans.timer(run, timer), time.now());
+                }
+            } else if (event.hasExecutionCompleted()) {
+                HistoryEvent first = (isNewRun || past.isEmpty() ? commit.appended() : past).get(0);
+                ended(run, Events.instant(first.getTimestamp()), event.getExecutionCompleted());
+            }
+        }
+    }
+
+    private void ended(Run run, Instant began, ExecutionCompletedEvent end) {
+        boolean isSuccess = end.getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED;
+        listener.workflowEnded(
+                run.name(),
+                isSuccess ? WorkflowListener.SUCCESS : WorkflowListener.FAILED,
+                Duration.between(began, time.now()));
+        if (isTraced(run)) {
+            Span span = spans.run(run, began, end.getWorkflowStatus().name().replace("ORCHESTRATION_STATUS_", ""));
+            if (end.hasFailureDetails()) {
+                WorkflowSpans.fail(span, end.getFailureDetails());
+            }
+            WorkflowSpans.end(span, time.now());
+        }
+    }
+
+    private boolean isTraced(Run run) {
+        return spans.areEnabled() && run.start().hasParentTraceContext();
+    }
+}

@@ -1,0 +1,186 @@
+package dev.inlay.workflow.internal.core;
+
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which events a workflow gets. Senders repeat an event until it is acknowledged, and results can come from earlier runs. It is
+ * valid until the next commit. Not thread-safe.
+ */
+public final class Admission {
+
+    /** What becomes of an event. */
+    public enum Verdict {
+        ACCEPT,
+        /** Is acknowledged without an effect. */
+        DROP,
+        /** The next commit decides. */
+        HOLD,
+        /** Starts another workflow in the place of one that has ended. */
+        RESTART
+    }
+
+    private final Instance instance;
+    private final long maxBytes;
+
+    /** Task ids and fingerprints of raised events. */
+    private final Set<Object> inInbox = new HashSet<>();
+
+    private final Set<Object> accepted = new HashSet<>();
+    private @Nullable HistoryEvent start;
+    private long bytes;
+
+    /** @param maxBytes for the events that wait. Results are accepted beyond that: their number is limited, and their work is done */
+    public Admission(Instance instance, long maxBytes) {
+        this.instance = instance;
+        this.maxBytes = maxBytes;
+        this.start = instance.start();
+        this.bytes = Events.size(instance.inbox());
+        for (HistoryEvent event : instance.inbox()) {
+            Integer task = Events.resolvedTask(event);
+            HistoryEvent open = task == null ? null : instance.history().openTask(task);
+            if (open != null && Events.fits(event, open)) {
+                inInbox.add(open.getEventId());
+            }
+        }
+    }
+
+    /** @throws WorkflowException if the event is refused */
+    public Verdict judge(Arrival arrival) {
+        HistoryEvent event = arrival.event();
+        Verdict verdict = event.hasExecutionStarted() ? judgeStart(event) : judgeOther(arrival);
+        if (verdict == Verdict.ACCEPT) {
+            bytes += Events.size(event);
+        }
+        return verdict;
+    }
+
+    /** Accepts the timers that are due and have not fired, the earliest first. */
+    public List<Arrival> acceptDueTimers(Instant now) {
+        return instance.history()
+                .openTasks()
+                .filter(task -> task.hasTimerCreated() && !fireAt(task).isAfter(now))
+                .sorted(Comparator.comparing(Admission::fireAt))
+                .map(timer -> new Arrival(Events.fired(timer, now), instance.generation(), ""))
+                .filter(arrival -> judge(arrival) == Verdict.ACCEPT)
+                .toList();
+    }
+
+    private static Instant fireAt(HistoryEvent timer) {
+        return Events.instant(timer.getTimerCreated().getFireAt());
+    }
+
+    private Verdict judgeStart(HistoryEvent event) {
+        if (start == null) {
+            start = event;
+            return Verdict.ACCEPT;
+        } else if (!instance.exists()) {
+            return Verdict.HOLD;
+        } else if (isRepetition(start.getExecutionStarted(), event.getExecutionStarted())
+                || instance.raised().contains(RaisedEvents.fingerprint(event))) {
+            return Verdict.DROP;
+        } else if (instance.hasEnded()) {
+            return Verdict.RESTART;
+        } else if (isMidStep()
+                && event.getExecutionStarted().hasParentInstance()
+                && start.getExecutionStarted().hasParentInstance()) {
+            // The parent may have the result of this child already.
+            return Verdict.HOLD;
+        }
+        throw Refusal.alreadyExists(instance.id());
+    }
+
+    /** A child keeps its parent when it continues as new, but not its execution id. */
+    private boolean isRepetition(ExecutionStartedEvent first, ExecutionStartedEvent again) {
+        if (!first.hasParentInstance() || !again.hasParentInstance()) {
+            String execution = Events.executionId(first.getWorkflowInstance());
+            return !execution.isEmpty() && execution.equals(Events.executionId(again.getWorkflowInstance()));
+        }
+        ParentInstanceInfo parent = first.getParentInstance();
+        ParentInstanceInfo other = again.getParentInstance();
+        String execution = Events.executionId(parent.getWorkflowInstance());
+        return parent.getTaskScheduledId() == other.getTaskScheduledId()
+                && parent.getWorkflowInstance()
+                        .getInstanceId()
+                        .equals(other.getWorkflowInstance().getInstanceId())
+                && Events.agree(parent.getAppID(), other.getAppID())
+                && (execution.isEmpty()
+                        ? !instance.hasEnded()
+                        : execution.equals(Events.executionId(other.getWorkflowInstance())));
+    }
+
+    private Verdict judgeOther(Arrival arrival) {
+        HistoryEvent event = arrival.event();
+        if (start == null) {
+            throw Refusal.NOT_FOUND.exception();
+        } else if (instance.hasEnded()) {
+            return Verdict.DROP;
+        }
+        Integer task = Events.resolvedTask(event);
+        if (task != null) {
+            return judgeResult(arrival, task, start.getExecutionStarted());
+        }
+        return switch (event.getEventTypeCase()) {
+            case EVENTRAISED, EXECUTIONSUSPENDED, EXECUTIONRESUMED -> judgeRaised(event);
+            // The id that a parent wanted for its child may belong to another workflow.
+            case EXECUTIONTERMINATED ->
+                arrival.executionId().isEmpty()
+                                || arrival.executionId()
+                                        .equals(Events.executionId(start.getExecutionStarted()
+                                                .getParentInstance()
+                                                .getWorkflowInstance()))
+                        ? once(HistoryEvent.EventTypeCase.EXECUTIONTERMINATED)
+                        : Verdict.DROP;
+            default ->
+                throw Refusal.INVALID.exception(
+                        "a workflow cannot receive the event " + event.getEventTypeCase() + ": ", null);
+        };
+    }
+
+    private Verdict judgeResult(Arrival arrival, int id, ExecutionStartedEvent started) {
+        HistoryEvent task = instance.history().openTask(id);
+        boolean isOfThisRun = (arrival.generation() == 0 || arrival.generation() == instance.generation())
+                && Events.agree(arrival.executionId(), Events.executionId(started.getWorkflowInstance()));
+        if (isOfThisRun && task != null && Events.fits(arrival.event(), task)) {
+            return inInbox.contains(id) ? Verdict.DROP : once(id);
+        }
+        boolean mayBeEarly = arrival.generation() > instance.generation()
+                || !isOfThisRun
+                || id >= instance.history().nextId()
+                // daprd has stored a step without this task: see StateLayout.
+                || (isMidStep() && instance.inbox().get(0).hasWorkflowStarted());
+        return mayBeEarly && isMidStep() ? Verdict.HOLD : Verdict.DROP;
+    }
+
+    /**
+     * With Dapr's reminders, a step fulfils its obligations before its commit, while its events are in the inbox. That includes the step
+     * that ends a stall.
+     */
+    private boolean isMidStep() {
+        return !instance.inbox().isEmpty();
+    }
+
+    private Verdict judgeRaised(HistoryEvent event) {
+        long fingerprint = RaisedEvents.fingerprint(event);
+        if (instance.raised().contains(fingerprint)) {
+            return Verdict.DROP;
+        } else if (event.hasEventRaised() && instance.history().stall() != null) {
+            throw Refusal.STALLED.exception();
+        } else if (bytes + Events.size(event) > maxBytes) {
+            throw Refusal.INBOX_FULL.exception("the limit of " + maxBytes + " bytes is reached: ", null);
+        }
+        return once(fingerprint);
+    }
+
+    /** A repetition is acknowledged only when the first one is stored. */
+    private Verdict once(Object key) {
+        return accepted.add(key) ? Verdict.ACCEPT : Verdict.HOLD;
+    }
+}

@@ -1,0 +1,47 @@
+package dev.inlay.workflow.internal.core;
+
+import com.google.protobuf.StringValue;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RecentEvents;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One change of a workflow's state, which is written as a whole or not at all.
+ *
+ * @param generation a higher one than before begins with an empty history
+ * @param appended to the history
+ * @param inbox all of it, after the change
+ * @param recentEvents for a new generation; null to leave them
+ */
+public record Commit(
+        long generation,
+        List<HistoryEvent> appended,
+        List<HistoryEvent> inbox,
+        @Nullable StringValue customStatus,
+        @Nullable RecentEvents recentEvents) {
+
+    /** Adds events to the inbox. */
+    public static Commit store(Instance instance, List<HistoryEvent> events) {
+        return new Commit(instance.generation(), List.of(), instance.inbox(), instance.customStatus(), null)
+                .withInInbox(events);
+    }
+
+    /** Uses the id of a workflow that has ended for another one. */
+    public static Commit restart(Instance instance, HistoryEvent start) {
+        return new Commit(
+                instance.generation() + 1, List.of(), List.of(start), null, RecentEvents.getDefaultInstance());
+    }
+
+    public Commit withInInbox(List<HistoryEvent> events) {
+        return events.isEmpty()
+                ? this
+                : new Commit(
+                        generation,
+                        appended,
+                        Stream.concat(inbox.stream(), events.stream()).toList(),
+                        customStatus,
+                        recentEvents);
+    }
+}

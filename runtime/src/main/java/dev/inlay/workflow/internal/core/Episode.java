@@ -1,0 +1,11 @@
+package dev.inlay.workflow.internal.core;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import java.util.List;
+
+/**
+ * What the code of a workflow runs on: it replays the past events, and then acts on the new ones.
+ *
+ * @param past a view, which changes with the next commit
+ */
+public record Episode(Run run, List<HistoryEvent> past, List<HistoryEvent> added) {}

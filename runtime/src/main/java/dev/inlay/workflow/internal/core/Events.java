@@ -1,0 +1,159 @@
+package dev.inlay.workflow.internal.core;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Timestamp;
+import dev.inlay.protocol.internal.workflow.ActivityResponse;
+import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceFailedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
+import dev.inlay.protocol.internal.workflow.TaskFailedEvent;
+import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
+import dev.inlay.protocol.internal.workflow.TimerFiredEvent;
+import dev.inlay.protocol.internal.workflow.WorkflowInstance;
+import java.time.Instant;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** Creates events, and tells what they have in common. */
+public final class Events {
+
+    /** The id of events that no action has caused. */
+    private static final int NO_ID = -1;
+
+    /** The type of the failure of a child that could not be created. */
+    public static final String CHILD_NOT_STARTED = "ChildWorkflowNotStarted";
+
+    /** The type of the failure of a task that an access policy forbids. */
+    public static final String DENIED = "WorkflowAccessPolicyDenied";
+
+    private Events() {}
+
+    /** An event that no action has caused. */
+    public static HistoryEvent.Builder at(Instant time) {
+        return HistoryEvent.newBuilder().setEventId(NO_ID).setTimestamp(timestamp(time));
+    }
+
+    public static Timestamp timestamp(Instant time) {
+        return Timestamp.newBuilder()
+                .setSeconds(time.getEpochSecond())
+                .setNanos(time.getNano())
+                .build();
+    }
+
+    /** A time outside of the range of timestamps becomes the nearest one within. */
+    public static Instant instant(Timestamp time) {
+        long seconds = Math.max(-62_135_596_800L, Math.min(time.getSeconds(), 253_402_300_799L));
+        return Instant.ofEpochSecond(seconds, Math.max(0, Math.min(time.getNanos(), 999_999_999)));
+    }
+
+    public static TaskFailureDetails failure(String type, String message) {
+        return TaskFailureDetails.newBuilder()
+                .setErrorType(type)
+                .setErrorMessage(message)
+                .build();
+    }
+
+    /** Whether the event begins a task: an activity, a timer or a child. Its id is that of the task. */
+    public static boolean isTask(HistoryEvent event) {
+        return event.hasTaskScheduled() || event.hasTimerCreated() || event.hasChildWorkflowInstanceCreated();
+    }
+
+    /** The id of the task whose result the event is; null for other events. */
+    public static @Nullable Integer resolvedTask(HistoryEvent event) {
+        return switch (event.getEventTypeCase()) {
+            case TASKCOMPLETED -> event.getTaskCompleted().getTaskScheduledId();
+            case TASKFAILED -> event.getTaskFailed().getTaskScheduledId();
+            case CHILDWORKFLOWINSTANCECOMPLETED ->
+                event.getChildWorkflowInstanceCompleted().getTaskScheduledId();
+            case CHILDWORKFLOWINSTANCEFAILED ->
+                event.getChildWorkflowInstanceFailed().getTaskScheduledId();
+            case TIMERFIRED -> event.getTimerFired().getTimerId();
+            default -> null;
+        };
+    }
+
+    /** Whether a result fits a task with its id. Each generation and each use of an instance id counts its tasks from 0. */
+    static boolean fits(HistoryEvent result, HistoryEvent task) {
+        String execution = task.getTaskScheduled().getTaskExecutionId();
+        return switch (result.getEventTypeCase()) {
+            case TASKCOMPLETED ->
+                task.hasTaskScheduled()
+                        && agree(execution, result.getTaskCompleted().getTaskExecutionId());
+            case TASKFAILED ->
+                task.hasTaskScheduled()
+                        && agree(execution, result.getTaskFailed().getTaskExecutionId());
+            case TIMERFIRED ->
+                task.hasTimerCreated()
+                        && task.getTimerCreated()
+                                .getFireAt()
+                                .equals(result.getTimerFired().getFireAt());
+            default -> task.hasChildWorkflowInstanceCreated();
+        };
+    }
+
+    /** Whether two ids are equal, or one is not known. */
+    static boolean agree(String one, String other) {
+        return one.isEmpty() || other.isEmpty() || one.equals(other);
+    }
+
+    public static String executionId(WorkflowInstance instance) {
+        return instance.getExecutionId().getValue();
+    }
+
+    /** The result of a timer. */
+    public static HistoryEvent fired(HistoryEvent timer, Instant now) {
+        return at(now).setTimerFired(TimerFiredEvent.newBuilder()
+                        .setTimerId(timer.getEventId())
+                        .setFireAt(timer.getTimerCreated().getFireAt()))
+                .build();
+    }
+
+    /** The result of an activity or a child that could not be started. */
+    public static HistoryEvent refused(HistoryEvent task, TaskFailureDetails failure, Instant now) {
+        return task.hasTaskScheduled()
+                ? result(
+                        task,
+                        ActivityResponse.newBuilder().setFailureDetails(failure).build(),
+                        now)
+                : at(now).setChildWorkflowInstanceFailed(ChildWorkflowInstanceFailedEvent.newBuilder()
+                                .setTaskScheduledId(task.getEventId())
+                                .setFailureDetails(failure))
+                        .build();
+    }
+
+    /** The result of an activity. */
+    public static HistoryEvent result(HistoryEvent task, ActivityResponse response, Instant now) {
+        HistoryEvent.Builder event = at(now);
+        if (task.hasRouter()) {
+            event.setRouter(task.getRouter());
+        }
+        String execution = task.getTaskScheduled().getTaskExecutionId();
+        if (response.hasFailureDetails()) {
+            return event.setTaskFailed(TaskFailedEvent.newBuilder()
+                            .setTaskScheduledId(task.getEventId())
+                            .setTaskExecutionId(execution)
+                            .setFailureDetails(response.getFailureDetails()))
+                    .build();
+        }
+        TaskCompletedEvent.Builder completed = TaskCompletedEvent.newBuilder()
+                .setTaskScheduledId(task.getEventId())
+                .setTaskExecutionId(execution);
+        if (response.hasResult()) {
+            completed.setResult(response.getResult());
+        }
+        return event.setTaskCompleted(completed).build();
+    }
+
+    /** The size of events as a field of a message. */
+    static long size(Collection<HistoryEvent> events) {
+        long bytes = 0;
+        for (HistoryEvent event : events) {
+            bytes += size(event);
+        }
+        return bytes;
+    }
+
+    static int size(HistoryEvent event) {
+        return CodedOutputStream.computeMessageSize(1, event);
+    }
+}

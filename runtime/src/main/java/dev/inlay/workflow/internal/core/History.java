@@ -1,0 +1,186 @@
+package dev.inlay.workflow.internal.core;
+
+import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceFailedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.TimerCreatedEvent;
+import dev.inlay.protocol.internal.workflow.WorkflowVersion;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The events of one generation of a workflow, with what follows from them. Adding one takes constant time. Not thread-safe. */
+public final class History {
+
+    private final List<HistoryEvent> events = new ArrayList<>();
+    private final Map<Integer, HistoryEvent> openTasks = new LinkedHashMap<>();
+    private final Map<Integer, HistoryEvent> tasks = new HashMap<>();
+    private final List<String> patches = new ArrayList<>();
+
+    /** The timers that limit the wait for an event, by its name in upper case. */
+    private final Map<String, Deque<Integer>> timeouts = new HashMap<>();
+
+    /** Timeouts whose event has come first. They are open, but nobody needs them. */
+    private final Set<Integer> obsoleteTimers = new HashSet<>();
+
+    private final Set<Integer> refusedChildren = new HashSet<>();
+    private @Nullable HistoryEvent start;
+    private @Nullable HistoryEvent end;
+    private @Nullable HistoryEvent termination;
+    private @Nullable String version;
+    private boolean isSuspended;
+    private int nextId;
+    private long bytes;
+
+    /** @return the timer that the event has made obsolete; null for none */
+    @Nullable HistoryEvent add(HistoryEvent event) {
+        events.add(event);
+        bytes += Events.size(event);
+        nextId = Math.max(nextId, event.getEventId() + 1);
+        Integer resolved = Events.resolvedTask(event);
+        if (resolved != null) {
+            openTasks.remove(resolved);
+            obsoleteTimers.remove(resolved);
+        } else if (Events.isTask(event)) {
+            openTasks.put(event.getEventId(), event);
+            tasks.put(event.getEventId(), event);
+        }
+        switch (event.getEventTypeCase()) {
+            case EXECUTIONSTARTED -> start = start == null ? event : start;
+            case EXECUTIONCOMPLETED -> end = end == null ? event : end;
+            case EXECUTIONTERMINATED -> termination = termination == null ? event : termination;
+            case EXECUTIONSUSPENDED -> isSuspended = true;
+            case EXECUTIONRESUMED -> isSuspended = false;
+            case WORKFLOWSTARTED -> addVersion(event.getWorkflowStarted().getVersion());
+            case CHILDWORKFLOWINSTANCEFAILED -> {
+                ChildWorkflowInstanceFailedEvent failed = event.getChildWorkflowInstanceFailed();
+                String type = failed.getFailureDetails().getErrorType();
+                if (type.equals(Events.CHILD_NOT_STARTED) || type.equals(Events.DENIED)) {
+                    refusedChildren.add(failed.getTaskScheduledId());
+                }
+            }
+            case TIMERCREATED -> addTimeout(event);
+            case EVENTRAISED -> {
+                return endTimeout(event.getEventRaised().getName());
+            }
+            default -> {}
+        }
+        return null;
+    }
+
+    private void addVersion(WorkflowVersion added) {
+        patches.addAll(added.getPatchesList());
+        if (version == null && added.hasName()) {
+            version = added.getName();
+        }
+    }
+
+    /** Older SDKs give a timeout no origin, but the name of its event. */
+    private void addTimeout(HistoryEvent event) {
+        TimerCreatedEvent timer = event.getTimerCreated();
+        boolean isNamedOnly = timer.hasName() && timer.getOriginCase() == TimerCreatedEvent.OriginCase.ORIGIN_NOT_SET;
+        if (timer.hasExternalEvent() || isNamedOnly) {
+            String name =
+                    isNamedOnly ? timer.getName() : timer.getExternalEvent().getName();
+            timeouts.computeIfAbsent(name.toUpperCase(Locale.ROOT), absent -> new ArrayDeque<>())
+                    .add(event.getEventId());
+        }
+    }
+
+    private @Nullable HistoryEvent endTimeout(String eventName) {
+        Deque<Integer> waiting = timeouts.get(eventName.toUpperCase(Locale.ROOT));
+        while (waiting != null && !waiting.isEmpty()) {
+            HistoryEvent timer = openTasks.get(waiting.remove());
+            if (timer != null) {
+                obsoleteTimers.add(timer.getEventId());
+                return timer;
+            }
+        }
+        return null;
+    }
+
+    /** A view. */
+    public List<HistoryEvent> events() {
+        return Collections.unmodifiableList(events);
+    }
+
+    /** The task with this id, if it has no result yet. */
+    public @Nullable HistoryEvent openTask(int id) {
+        return openTasks.get(id);
+    }
+
+    /** The task with this id, with or without a result. */
+    @Nullable HistoryEvent task(int id) {
+        return tasks.get(id);
+    }
+
+    /** Whether the child of this task was not started. Its id may belong to another workflow. */
+    public boolean isRefusedChild(int id) {
+        return refusedChildren.contains(id);
+    }
+
+    /** The tasks whose results the workflow may be waiting for. */
+    public Stream<HistoryEvent> openTasks() {
+        return openTasks.values().stream().filter(task -> !obsoleteTimers.contains(task.getEventId()));
+    }
+
+    @Nullable HistoryEvent start() {
+        return start;
+    }
+
+    /** Null while the workflow has not ended. */
+    public @Nullable HistoryEvent end() {
+        return end;
+    }
+
+    @Nullable HistoryEvent termination() {
+        return termination;
+    }
+
+    /** Null unless the workflow is stalled. */
+    public @Nullable ExecutionStalledEvent stall() {
+        HistoryEvent last = events.isEmpty() ? null : events.get(events.size() - 1);
+        return last != null && last.hasExecutionStalled() ? last.getExecutionStalled() : null;
+    }
+
+    @Nullable String version() {
+        return version;
+    }
+
+    List<String> patches() {
+        return patches;
+    }
+
+    /** The id that the next action would have. */
+    int nextId() {
+        return nextId;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    OrchestrationStatus status() {
+        if (end != null) {
+            return end.getExecutionCompleted().getWorkflowStatus();
+        } else if (stall() != null) {
+            return OrchestrationStatus.ORCHESTRATION_STATUS_STALLED;
+        } else if (start == null) {
+            return OrchestrationStatus.ORCHESTRATION_STATUS_PENDING;
+        }
+        return isSuspended
+                ? OrchestrationStatus.ORCHESTRATION_STATUS_SUSPENDED
+                : OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING;
+    }
+}

@@ -1,0 +1,127 @@
+package dev.inlay.workflow.internal.core;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Obligation.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads from a history what the workflow owes. */
+public final class Obligations {
+
+    private Obligations() {}
+
+    /**
+     * What a commit adds.
+     *
+     * @param before does not have the commit yet
+     */
+    public static List<Obligation> of(Instance before, Run run, Commit commit) {
+        List<Obligation> owed = new ArrayList<>();
+        Predicate<HistoryEvent> isOpen =
+                unresolvedBy(Stream.concat(commit.appended().stream(), commit.inbox().stream()));
+        HistoryEvent end = null;
+        boolean isRecursive = false;
+        for (HistoryEvent event : commit.appended()) {
+            end = event.hasExecutionCompleted() ? event : end;
+            isRecursive |= event.getExecutionTerminated().getRecurse();
+        }
+        for (HistoryEvent event : commit.appended()) {
+            if (Events.isTask(event) && isOpen.test(event) && (end == null || !event.hasTimerCreated())) {
+                owed.add(begin(run, event));
+            }
+        }
+        if (end != null) {
+            Stream<HistoryEvent> open = commit.generation() == before.generation()
+                    ? before.history().openTasks()
+                    : Stream.empty();
+            addEnd(owed, run, end, isRecursive, open.filter(isOpen));
+        }
+        return owed;
+    }
+
+    /** Everything that may still be owed. The history does not say what of it was done. */
+    public static List<Obligation> all(Instance instance) {
+        List<Obligation> owed = new ArrayList<>();
+        Run run = instance.run();
+        if (run == null) {
+            return owed;
+        }
+        History history = instance.history();
+        HistoryEvent end = history.end();
+        if (end != null) {
+            addOfLastStep(owed, run, history.events());
+            HistoryEvent termination = history.termination();
+            addEnd(
+                    owed,
+                    run,
+                    end,
+                    termination != null && termination.getExecutionTerminated().getRecurse(),
+                    history.openTasks());
+        } else {
+            history.openTasks()
+                    .filter(unresolvedBy(instance.inbox().stream()))
+                    .forEach(task -> owed.add(begin(run, task)));
+            owed.addAll(toStart(instance, instance.inbox(), instance.generation()));
+        }
+        return owed;
+    }
+
+    /** What storing these events adds: the timer of a workflow that is to start later. */
+    public static List<Obligation> toStart(Instance instance, List<HistoryEvent> events, long generation) {
+        HistoryEvent start = Instance.startAmong(events);
+        return start != null && start.getExecutionStarted().hasScheduledStartTimestamp()
+                ? List.of(new Obligation(
+                        Kind.CREATE_START_TIMER,
+                        new Run(instance.id(), generation, start.getExecutionStarted()),
+                        start))
+                : List.of();
+    }
+
+    /** The inbox can have the result of a task that daprd began before it crashed, which does not fit the task of the repeated step. */
+    private static Predicate<HistoryEvent> unresolvedBy(Stream<HistoryEvent> events) {
+        Map<Integer, List<HistoryEvent>> results = new HashMap<>();
+        events.forEach(event -> {
+            Integer task = Events.resolvedTask(event);
+            if (task != null) {
+                results.computeIfAbsent(task, id -> new ArrayList<>()).add(event);
+            }
+        });
+        return task -> results.getOrDefault(task.getEventId(), List.of()).stream()
+                .noneMatch(result -> Events.fits(result, task));
+    }
+
+    /** A workflow can end with tasks that it does not wait for. */
+    private static void addOfLastStep(List<Obligation> owed, Run run, List<HistoryEvent> events) {
+        for (int i = events.size() - 1; i >= 0 && !events.get(i).hasWorkflowStarted(); i--) {
+            if (Events.isTask(events.get(i)) && !events.get(i).hasTimerCreated()) {
+                owed.add(begin(run, events.get(i)));
+            }
+        }
+    }
+
+    private static Obligation begin(Run run, HistoryEvent task) {
+        Kind kind = task.hasTaskScheduled()
+                ? Kind.RUN_ACTIVITY
+                : task.hasTimerCreated() ? Kind.CREATE_TIMER : Kind.START_CHILD;
+        return new Obligation(kind, run, task);
+    }
+
+    private static void addEnd(
+            List<Obligation> owed, Run run, HistoryEvent end, boolean isRecursive, Stream<HistoryEvent> open) {
+        open.forEach(task -> {
+            if (task.hasTimerCreated()) {
+                owed.add(new Obligation(Kind.DELETE_TIMER, run, task));
+            } else if (isRecursive && task.hasChildWorkflowInstanceCreated()) {
+                owed.add(new Obligation(Kind.TERMINATE_CHILD, run, task));
+            }
+        });
+        if (run.start().hasParentInstance()) {
+            owed.add(new Obligation(Kind.TELL_PARENT, run, end));
+        }
+        owed.add(new Obligation(Kind.SCHEDULE_PURGE, run, end));
+    }
+}

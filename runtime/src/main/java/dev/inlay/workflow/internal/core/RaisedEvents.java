@@ -1,0 +1,80 @@
+package dev.inlay.workflow.internal.core;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RecentEvents;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Recognizes a start, a raised event, a suspension or a resumption that its sender repeats, also when the workflow has continued as new in the meantime. Senders give each event
+ * a timestamp of its own. Not thread-safe.
+ */
+final class RaisedEvents {
+
+    /** Much longer than a sender retries. */
+    private static final Duration RETENTION = Duration.ofMinutes(5);
+
+    private static final int MAX_RETAINED = 10_000;
+
+    /** The second in which each was raised, by its fingerprint, the oldest first. */
+    private final Map<Long, Long> known = new LinkedHashMap<>();
+
+    RaisedEvents(RecentEvents earlier) {
+        for (int i = 0; i < Math.min(earlier.getFingerprintsCount(), earlier.getTimesCount()); i++) {
+            known.put(earlier.getFingerprints(i), earlier.getTimes(i));
+        }
+    }
+
+    /** Ignores other events. */
+    void add(HistoryEvent event) {
+        // The start of a later generation has no sender, and a tight loop would have very many.
+        if (event.hasEventRaised()
+                || event.hasExecutionSuspended()
+                || event.hasExecutionResumed()
+                || (event.hasExecutionStarted() && known.isEmpty())) {
+            known.put(fingerprint(event), event.getTimestamp().getSeconds());
+        }
+    }
+
+    boolean contains(long fingerprint) {
+        return known.containsKey(fingerprint);
+    }
+
+    /** What the next generation must know, together with these events. */
+    RecentEvents recent(List<HistoryEvent> more, Instant now) {
+        RaisedEvents all = new RaisedEvents(RecentEvents.getDefaultInstance());
+        all.known.putAll(known);
+        more.forEach(all::add);
+        long oldest = now.minus(RETENTION).getEpochSecond();
+        RecentEvents.Builder recent = RecentEvents.newBuilder();
+        all.known.entrySet().stream()
+                .skip(Math.max(0, all.known.size() - MAX_RETAINED))
+                .filter(entry -> entry.getValue() >= oldest)
+                .forEach(entry -> recent.addFingerprints(entry.getKey()).addTimes(entry.getValue()));
+        return recent.build();
+    }
+
+    /** With the input, because the clocks of two senders can show the same time. */
+    static long fingerprint(HistoryEvent raised) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                    .putLong(raised.getTimestamp().getSeconds())
+                    .putInt(raised.getTimestamp().getNanos())
+                    .array());
+            digest.update(raised.getExecutionStarted().getWorkflowInstance().toByteArray());
+            digest.update(raised.getEventRaised().getNameBytes().asReadOnlyByteBuffer());
+            digest.update((byte) (raised.hasExecutionResumed() ? 1 : 0));
+            digest.update(raised.getEventRaised().getInput().getValueBytes().asReadOnlyByteBuffer());
+            return ByteBuffer.wrap(digest.digest()).getLong();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.inlay.workflow.internal.core;
+
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Why a workflow does not do what it was asked. Between instances only the text travels, so each text has the words that Dapr looks for. */
+public enum Refusal {
+    NOT_FOUND("no such instance exists"),
+    EXISTS("already exists"),
+    NOT_COMPLETED("orchestration has not yet completed"),
+    STALLED("workflow is stalled"),
+    INBOX_FULL("too many events are waiting for the workflow"),
+    INVALID("the request is invalid"),
+    /** Nothing speaks against another attempt. */
+    RETRY("the workflow is not ready, try again");
+
+    private final String ending;
+
+    Refusal(String ending) {
+        this.ending = ending;
+    }
+
+    public WorkflowException exception() {
+        return new WorkflowException(this, ending, null);
+    }
+
+    /** @param beginning of the message */
+    public WorkflowException exception(String beginning, @Nullable Throwable cause) {
+        return new WorkflowException(this, beginning + ending, cause);
+    }
+
+    public static WorkflowException alreadyExists(String id) {
+        return EXISTS.exception("an active workflow with ID '" + id + "' ", null);
+    }
+
+    /** Without what the call of an actor has put before it, where that is known. */
+    public static String messageOf(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof WorkflowException) {
+                return String.valueOf(cause.getMessage());
+            }
+        }
+        return String.valueOf(failure.getMessage());
+    }
+
+    /** Null for any other failure. */
+    public static @Nullable Refusal of(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof WorkflowException known) {
+                return known.refusal();
+            }
+        }
+        String message = String.valueOf(failure.getMessage());
+        return Stream.of(values())
+                .filter(each -> message.endsWith(each.ending))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.inlay.workflow.internal.core;
+
+import com.google.protobuf.StringValue;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceCreatedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RerunParentInstanceInfo;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
+import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Makes a new workflow from the history of one that has ended, up to one of its tasks. */
+public final class Rerun {
+
+    private Rerun() {}
+
+    /**
+     * The history before the task. The inbox has the task and those that were open then, which is how Dapr's instances send them.
+     *
+     * @throws WorkflowException if the source or the request does not allow that
+     */
+    public static BackendWorkflowState fork(Instance source, RerunWorkflowFromEventRequest request) {
+        Run run = source.run();
+        if (run == null) {
+            throw new WorkflowException(
+                    Refusal.NOT_FOUND, "workflow instance does not exist with ID '" + source.id() + "'", null);
+        } else if (!source.hasEnded()) {
+            throw invalid("'" + source.id() + "' is not in a terminal state");
+        } else if (run.start().hasParentInstance()) {
+            throw invalid("'" + source.id() + "': cannot rerun from child-workflows");
+        }
+        BackendWorkflowState.Builder fork = BackendWorkflowState.newBuilder().setGeneration(1);
+        Map<Integer, HistoryEvent> open = new LinkedHashMap<>();
+        for (HistoryEvent event : source.history().events()) {
+            if (event.getEventId() == request.getEventID()) {
+                open.values()
+                        .forEach(task -> fork.addInbox(
+                                renamed(task, Actions.childId(request.getNewInstanceID(), task.getEventId()))));
+                return fork.addInbox(target(event, request)).build();
+            }
+            Integer resolved = Events.resolvedTask(event);
+            HistoryEvent task = resolved == null ? null : open.remove(resolved);
+            if (task != null) {
+                fork.addHistory(task);
+            }
+            if (Events.isTask(event)) {
+                open.put(event.getEventId(), event);
+            } else {
+                fork.addHistory(event);
+            }
+        }
+        throw new WorkflowException(
+                Refusal.NOT_FOUND, "does not have history event with ID '" + request.getEventID() + "'", null);
+    }
+
+    private static HistoryEvent renamed(HistoryEvent task, String childId) {
+        if (!task.hasChildWorkflowInstanceCreated()) {
+            return task;
+        }
+        HistoryEvent.Builder renamed = task.toBuilder();
+        renamed.getChildWorkflowInstanceCreatedBuilder().setInstanceId(childId);
+        return renamed.build();
+    }
+
+    private static HistoryEvent target(HistoryEvent event, RerunWorkflowFromEventRequest request) {
+        int id = event.getEventId();
+        if (!Events.isTask(event)) {
+            throw new WorkflowException(
+                    Refusal.NOT_FOUND,
+                    "target event '" + event.getEventTypeCase() + "' with ID '" + id
+                            + "' is not an event that can be rerun",
+                    null);
+        } else if (event.hasTimerCreated() && request.getOverwriteInput()) {
+            throw invalid("cannot write input to timer event '" + id + "'");
+        } else if (!event.hasChildWorkflowInstanceCreated() && request.hasNewChildWorkflowInstanceID()) {
+            throw invalid("cannot set new child workflow instance ID on "
+                    + (event.hasTimerCreated() ? "timer" : "activity") + " event '" + id + "'");
+        }
+        RerunParentInstanceInfo origin = RerunParentInstanceInfo.newBuilder()
+                .setInstanceID(request.getSourceInstanceID())
+                .build();
+        HistoryEvent.Builder task = renamed(
+                event,
+                request.hasNewChildWorkflowInstanceID()
+                        ? request.getNewChildWorkflowInstanceID()
+                        : Actions.childId(request.getNewInstanceID(), id))
+                .toBuilder();
+        if (event.hasTimerCreated()) {
+            task.getTimerCreatedBuilder().setRerunParentInstanceInfo(origin);
+        } else if (event.hasTaskScheduled()) {
+            TaskScheduledEvent.Builder activity = task.getTaskScheduledBuilder().setRerunParentInstanceInfo(origin);
+            overwrite(request, activity::clearInput, activity::setInput);
+        } else {
+            ChildWorkflowInstanceCreatedEvent.Builder child =
+                    task.getChildWorkflowInstanceCreatedBuilder().setRerunParentInstanceInfo(origin);
+            overwrite(request, child::clearInput, child::setInput);
+        }
+        return task.build();
+    }
+
+    private static void overwrite(RerunWorkflowFromEventRequest request, Runnable clear, Consumer<StringValue> set) {
+        if (request.getOverwriteInput() && request.hasInput()) {
+            set.accept(request.getInput());
+        } else if (request.getOverwriteInput()) {
+            clear.run();
+        }
+    }
+
+    /** The first commit of the new workflow. */
+    public static Commit commit(BackendWorkflowState fork, Instant now) {
+        if (fork.getInboxCount() == 0
+                || !fork.getInboxList().stream().allMatch(Events::isTask)
+                || Instance.startAmong(fork.getHistoryList()) == null) {
+            throw invalid("a rerun needs a history with a start, and tasks to begin");
+        }
+        Stream<HistoryEvent> tasks = fork.getInboxList().stream()
+                .map(task ->
+                        task.toBuilder().setTimestamp(Events.timestamp(now)).build());
+        return new Commit(
+                1, Stream.concat(fork.getHistoryList().stream(), tasks).toList(), List.of(), null, null);
+    }
+
+    /** The run that a {@link #commit} begins. */
+    public static Run run(String instanceId, Commit commit) {
+        return new Run(
+                instanceId,
+                commit.generation(),
+                Objects.requireNonNull(Instance.startAmong(commit.appended())).getExecutionStarted());
+    }
+
+    private static WorkflowException invalid(String message) {
+        return new WorkflowException(Refusal.INVALID, message, null);
+    }
+}

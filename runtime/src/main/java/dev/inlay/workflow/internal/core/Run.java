@@ -1,0 +1,25 @@
+package dev.inlay.workflow.internal.core;
+
+import com.google.protobuf.StringValue;
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
+import dev.inlay.protocol.internal.workflow.WorkflowInstance;
+
+/** One generation of a workflow: from its start until it ends or continues as new. */
+public record Run(String instanceId, long generation, ExecutionStartedEvent start) {
+
+    /** Unlike the generation, it is not used again after a purge. */
+    public String executionId() {
+        return Events.executionId(start.getWorkflowInstance());
+    }
+
+    public String name() {
+        return start.getName();
+    }
+
+    public WorkflowInstance instance() {
+        return WorkflowInstance.newBuilder()
+                .setInstanceId(instanceId)
+                .setExecutionId(StringValue.of(executionId()))
+                .build();
+    }
+}

@@ -1,0 +1,318 @@
+package dev.inlay.workflow.internal.core;
+
+import com.google.protobuf.StringValue;
+import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
+import dev.inlay.protocol.internal.workflow.ExecutionCompletedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.RecentEvents;
+import dev.inlay.protocol.internal.workflow.StalledReason;
+import dev.inlay.protocol.internal.workflow.WorkflowAction;
+import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
+import dev.inlay.protocol.internal.workflow.WorkflowVersion;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a workflow from the events that wait to its next commit. The code of the workflow runs for each {@link #episode}: once, or again
+ * if it continues as new. A termination needs no code, so it works for any workflow. Changes nothing of the instance. Not thread-safe.
+ */
+public final class Step {
+
+    /** After so many generations in a row there is a commit, so that a workflow in a tight loop still gets its events. */
+    private static final int MAX_GENERATIONS = 20;
+
+    /** Of {@link Rules#maxBytes}. The rest is for the message around the events. */
+    private static final double MAX_SHARE_OF_EVENTS = 0.95;
+
+    /** @param maxBytes of a message to a worker */
+    public record Rules(String appId, long maxBytes) {}
+
+    /** @param activity empty for the history */
+    public record Payload(String activity, long bytes) {}
+
+    private final Instance instance;
+    private final Rules rules;
+    private final List<Payload> payloads = new ArrayList<>();
+
+    /** The pending events that this step has taken, from their beginning. */
+    private List<HistoryEvent> taken;
+
+    private long generation;
+    private History past;
+    private @Nullable StringValue customStatus;
+    private @Nullable RecentEvents recentEvents;
+    private @Nullable Run run;
+    private @Nullable Episode episode;
+    private List<HistoryEvent> appended = List.of();
+
+    /** The first events of a generation that has not begun. */
+    private List<HistoryEvent> carried = List.of();
+
+    private @Nullable ExecutionStalledEvent stall;
+
+    /** @param pending the inbox, and then the events that are accepted but not stored */
+    public Step(Instance instance, List<HistoryEvent> pending, Rules rules, Instant now) {
+        this.instance = instance;
+        this.rules = rules;
+        this.generation = instance.generation();
+        this.past = instance.history();
+        this.customStatus = instance.customStatus();
+        this.taken = List.copyOf(pending);
+        HistoryEvent start = past.start() == null ? Instance.startAmong(pending) : past.start();
+        if (start == null || instance.hasEnded()) {
+            return;
+        }
+        run = new Run(instance.id(), generation, start.getExecutionStarted());
+        if (terminates(pending)) {
+            terminate(usable(pending), now);
+            return;
+        }
+        taken = taken.subList(0, firstEarlyResult(pending));
+        List<HistoryEvent> events = usable(taken);
+        if (!events.isEmpty()) {
+            begin(run, events, now);
+        }
+    }
+
+    public static boolean terminates(List<HistoryEvent> pending) {
+        return pending.stream().anyMatch(HistoryEvent::hasExecutionTerminated);
+    }
+
+    /** After a crash of daprd, the inbox can have the result of a task that the events before it will begin. */
+    private int firstEarlyResult(List<HistoryEvent> pending) {
+        for (int i = 1; i < pending.size(); i++) {
+            Integer task = Events.resolvedTask(pending.get(i));
+            if (task != null && task >= past.nextId()) {
+                return i;
+            }
+        }
+        return pending.size();
+    }
+
+    /** daprd stores events without checking them. */
+    private List<HistoryEvent> usable(List<HistoryEvent> events) {
+        List<HistoryEvent> usable = new ArrayList<>();
+        Set<Integer> resolved = new HashSet<>();
+        boolean hasStart = past.start() != null;
+        for (HistoryEvent event : events) {
+            Integer id = Events.resolvedTask(event);
+            HistoryEvent task = id == null ? null : past.openTask(id);
+            if (id == null
+                    ? !(hasStart && event.hasExecutionStarted())
+                    : task != null && Events.fits(event, task) && resolved.add(id)) {
+                usable.add(event);
+            }
+            hasStart |= event.hasExecutionStarted();
+        }
+        return usable;
+    }
+
+    private void terminate(List<HistoryEvent> events, Instant now) {
+        List<HistoryEvent> all = opened(List.of(), now);
+        for (HistoryEvent event : events) {
+            all.add(event);
+            if (event.hasExecutionTerminated()) {
+                ExecutionCompletedEvent.Builder end = ExecutionCompletedEvent.newBuilder()
+                        .setWorkflowStatus(OrchestrationStatus.ORCHESTRATION_STATUS_TERMINATED);
+                if (event.getExecutionTerminated().hasInput()) {
+                    end.setResult(event.getExecutionTerminated().getInput());
+                }
+                all.add(Events.at(now)
+                        .setEventId(past.nextId())
+                        .setExecutionCompleted(end)
+                        .build());
+                break;
+            }
+        }
+        appended = all;
+    }
+
+    /** The first event of each step gives the workflow's code its time. */
+    private static List<HistoryEvent> opened(List<HistoryEvent> events, Instant now) {
+        List<HistoryEvent> all = new ArrayList<>(events.size() + 2);
+        all.add(Events.at(now)
+                .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
+                .build());
+        all.addAll(events);
+        return all;
+    }
+
+    private void begin(Run current, List<HistoryEvent> events, Instant now) {
+        if (fits(new Payload("", past.bytes() + Events.size(events)), now)) {
+            episode = new Episode(current, past.events(), opened(events, now));
+        }
+    }
+
+    /** Otherwise the workflow stalls. The description has no size, so that further events do not add another stall. */
+    private boolean fits(Payload payload, Instant now) {
+        payloads.add(payload);
+        if (payload.bytes() > rules.maxBytes() * MAX_SHARE_OF_EVENTS) {
+            stall(
+                    StalledReason.PAYLOAD_SIZE_EXCEEDED,
+                    (payload.activity().isEmpty()
+                                    ? "the history"
+                                    : "the input of the activity '" + payload.activity() + "'")
+                            + " exceeds 95% of the max body size of " + rules.maxBytes()
+                            + " bytes (cure: increase daprd --max-body-size or inlay.max-body-size; for later"
+                            + " workflows, smaller payloads or continue-as-new)",
+                    now);
+        }
+        return stall == null;
+    }
+
+    /** What the code must run on next; null if the commit is known. */
+    public @Nullable Episode episode() {
+        return episode;
+    }
+
+    /** The code has run on the episode. */
+    public void reply(WorkflowResponse response, Instant now) {
+        Episode replied = Objects.requireNonNull(episode);
+        episode = null;
+        List<String> patches = response.getVersion().getPatchesList();
+        if (response.getActionsList().stream().anyMatch(WorkflowAction::hasWorkflowVersionNotAvailable)) {
+            stall(
+                    StalledReason.VERSION_NOT_AVAILABLE,
+                    "Version not available: "
+                            + Objects.requireNonNullElse(
+                                    past.version(), replied.run().name()),
+                    now);
+            return;
+        }
+        if (patches.size() < past.patches().size()
+                || !patches.subList(0, past.patches().size()).equals(past.patches())) {
+            stall(
+                    StalledReason.PATCH_MISMATCH,
+                    "Patch mismatch. History patches: " + past.patches() + ", current patches: " + patches + ". ",
+                    now);
+            return;
+        }
+        customStatus = response.hasCustomStatus() ? response.getCustomStatus() : null;
+        List<HistoryEvent> events = new ArrayList<>(replied.added());
+        events.set(0, withVersion(events.get(0), response.getVersion()));
+        for (WorkflowAction action : checked(response.getActionsList())) {
+            CompleteWorkflowAction end = action.getCompleteWorkflow();
+            if (action.hasCompleteWorkflow()
+                    && end.getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_CONTINUED_AS_NEW) {
+                continueAsNew(replied.run(), end, now);
+                return;
+            }
+            HistoryEvent event = Actions.eventOf(action, replied.run(), rules.appId(), now);
+            events.add(event);
+            if (action.hasCompleteWorkflow()) {
+                break;
+            } else if (action.hasScheduleTask()
+                    && !fits(new Payload(action.getScheduleTask().getName(), Events.size(event)), now)) {
+                return;
+            }
+        }
+        appended = events;
+    }
+
+    /** A workflow that asks for something impossible fails, and begins nothing more. */
+    private static List<WorkflowAction> checked(List<WorkflowAction> actions) {
+        for (WorkflowAction action : actions) {
+            String reason = Actions.unsupported(action);
+            if (reason != null) {
+                return List.of(WorkflowAction.newBuilder()
+                        .setId(action.getId())
+                        .setCompleteWorkflow(CompleteWorkflowAction.newBuilder()
+                                .setWorkflowStatus(OrchestrationStatus.ORCHESTRATION_STATUS_FAILED)
+                                .setFailureDetails(Events.failure("UnsupportedAction", reason)))
+                        .build());
+            }
+        }
+        return actions;
+    }
+
+    /** Each patch is stored once. */
+    private HistoryEvent withVersion(HistoryEvent opening, WorkflowVersion reported) {
+        WorkflowVersion.Builder version = reported.toBuilder()
+                .clearPatches()
+                .addAllPatches(reported.getPatchesList().subList(past.patches().size(), reported.getPatchesCount()));
+        return version.hasName() || version.getPatchesCount() > 0
+                ? opening.toBuilder()
+                        .setWorkflowStarted(WorkflowStartedEvent.newBuilder().setVersion(version))
+                        .build()
+                : opening;
+    }
+
+    private void continueAsNew(Run ended, CompleteWorkflowAction action, Instant now) {
+        HistoryEvent start = Actions.continuation(action, ended, rules.appId(), now);
+        List<HistoryEvent> events = new ArrayList<>(List.of(start));
+        action.getCarryoverEventsList().stream()
+                .filter(HistoryEvent::hasEventRaised)
+                .forEach(events::add);
+        generation++;
+        past = new History();
+        recentEvents = instance.raised().recent(taken, now);
+        run = new Run(instance.id(), generation, start.getExecutionStarted());
+        if (generation - instance.generation() < MAX_GENERATIONS) {
+            begin(run, events, now);
+        } else {
+            carried = events;
+        }
+    }
+
+    /** The events stay in the inbox, for code that can handle them. */
+    public void stall(StalledReason reason, String description, Instant now) {
+        stall = ExecutionStalledEvent.newBuilder()
+                .setReason(reason)
+                .setDescription(description)
+                .build();
+        episode = null;
+        taken = List.of();
+        generation = instance.generation();
+        customStatus = instance.customStatus();
+        recentEvents = null;
+        appended = Objects.equals(stall, instance.history().stall())
+                ? List.of()
+                : List.of(Events.at(now).setExecutionStalled(stall).build());
+    }
+
+    public boolean isStalled() {
+        return stall != null;
+    }
+
+    /** Null unless the step has stalled. */
+    public @Nullable ExecutionStalledEvent stallReason() {
+        return stall;
+    }
+
+    /** What has been compared with the limit. */
+    public List<Payload> payloads() {
+        return payloads;
+    }
+
+    /** How many of the pending events the commit has. */
+    public int taken() {
+        return taken.size();
+    }
+
+    /** That of the commit; null if the events belong to no workflow. */
+    public @Nullable Run run() {
+        return run;
+    }
+
+    /** For the inbox as it is now: it can have grown since the step began. */
+    public Commit commit() {
+        List<HistoryEvent> inbox = instance.inbox();
+        Stream<HistoryEvent> rest = inbox.stream().skip(taken.size());
+        if (!appended.isEmpty() && appended.get(appended.size() - 1).hasExecutionCompleted()) {
+            rest = Stream.empty();
+        } else if (generation != instance.generation()) {
+            rest = rest.filter(event -> Events.resolvedTask(event) == null);
+        }
+        return new Commit(
+                generation, appended, Stream.concat(carried.stream(), rest).toList(), customStatus, recentEvents);
+    }
+}

@@ -1,0 +1,5 @@
+/** The rules of workflows: history and new events in, one commit and its obligations out. No clock, thread or socket. */
+@NullMarked
+package dev.inlay.workflow.internal.core;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package dev.inlay.workflow.internal.search;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.state.internal.WorkflowRow;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the row of a workflow from its state. Most steps leave it as it is. */
+final class Rows {
+
+    private Rows() {}
+
+    /** Null if the workflow does not exist, or if its id does not fit into an index. */
+    static @Nullable WorkflowRow of(Instance instance) {
+        HistoryEvent start = instance.start();
+        if (start == null || !WorkflowRow.isStorable(instance.id())) {
+            return null;
+        }
+        WorkflowMetadata metadata = instance.metadata();
+        return new WorkflowRow(
+                instance.id(),
+                metadata.getName(),
+                metadata.getVersion().getValue(),
+                nameOf(metadata.getRuntimeStatus()),
+                Events.instant(start.getTimestamp()),
+                Events.instant(
+                        lastStatusChange(instance.history().events(), start).getTimestamp()),
+                start.getExecutionStarted().getTagsMap());
+    }
+
+    static String nameOf(OrchestrationStatus status) {
+        return status.name().replace("ORCHESTRATION_STATUS_", "");
+    }
+
+    private static HistoryEvent lastStatusChange(List<HistoryEvent> events, HistoryEvent start) {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            // Any event ends a stall.
+            if (setsStatus(events.get(i)) || (i > 0 && events.get(i - 1).hasExecutionStalled())) {
+                return events.get(i);
+            }
+        }
+        return start;
+    }
+
+    private static boolean setsStatus(HistoryEvent event) {
+        return switch (event.getEventTypeCase()) {
+            case EXECUTIONSTARTED, EXECUTIONCOMPLETED, EXECUTIONSUSPENDED, EXECUTIONRESUMED, EXECUTIONSTALLED -> true;
+            default -> false;
+        };
+    }
+
+    /** @param before does not have the commit yet */
+    static boolean isChangedBy(Instance before, Commit commit) {
+        if (before.start() == null || commit.generation() != before.generation()) {
+            return true;
+        }
+        boolean isStalled = before.history().stall() != null;
+        return commit.appended().stream()
+                .anyMatch(event -> isStalled
+                        || setsStatus(event)
+                        || (event.getWorkflowStarted().getVersion().hasName()
+                                && !before.metadata().hasVersion()));
+    }
+}

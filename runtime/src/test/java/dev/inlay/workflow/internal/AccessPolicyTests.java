@@ -1,0 +1,184 @@
+package dev.inlay.workflow.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.Resource;
+import dev.inlay.component.ResourceKind;
+import dev.inlay.component.ResourceSource;
+import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.peer.ActorReminder;
+import dev.inlay.peer.CallerHeaders;
+import dev.inlay.peer.IncomingActorCalls;
+import dev.inlay.peer.internal.ActorStatusException;
+import dev.inlay.peer.internal.RuntimeActorCalls;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
+import io.grpc.Status;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+
+/** What the host of a workflow does with the calls of other applications. */
+class AccessPolicyTests {
+
+    private static final AppIdentity SHOP = new AppIdentity("shop", "");
+    private static final HistoryEvent RAISED =
+            HistoryEvent.newBuilder().setEventRaised(Lab.event("go", "now")).build();
+
+    private final Lab lab = new Lab(1, 1, Lab.settings(false));
+    private final LabInstance host = lab.instances.get(0);
+    private final String type = new ActorTypes(Lab.APP).workflows("");
+
+    AccessPolicyTests() {
+        lab.workflows.put("waits", flow -> flow.event("go"));
+        lab.workflows.put("slow", flow -> flow.call("slow", "true result"));
+        lab.start("waits", "a", "");
+    }
+
+    private void allow(String pattern, String... operations) {
+        Map<String, Object> rule = Map.of(
+                "callers", List.of(Map.of("appID", "shop")),
+                "workflows", List.of(Map.of("name", pattern, "operations", List.of(operations))));
+        host.engine
+                .access()
+                .update(List.of(new Resource(
+                        ResourceKind.WORKFLOW_ACCESS_POLICY,
+                        "policy",
+                        "",
+                        List.of(),
+                        Map.of("spec", Map.of("rules", List.of(rule))),
+                        ResourceSource.of("test"))));
+    }
+
+    private static InvokeRequest request(AppIdentity caller, String method, Message body) {
+        MessageHeaders headers =
+                caller == null ? MessageHeaders.empty() : CallerHeaders.withCaller(MessageHeaders.empty(), caller);
+        return new InvokeRequest("", "POST", method, "", headers, MessageBody.of(body.toByteArray()), method);
+    }
+
+    private void call(AppIdentity caller, String id, String method, Message body) {
+        lab.result(host.client(IncomingActorCalls.class).invoke(type, id, request(caller, method, body)));
+    }
+
+    private static void assertDenied(ThrowingCallable call, String reason) {
+        assertThatThrownBy(call)
+                .cause()
+                .cause()
+                .isInstanceOfSatisfying(
+                        ActorStatusException.class,
+                        denial -> assertThat(denial.status().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED))
+                .hasMessageStartingWith("access denied by workflow access policy: " + reason);
+    }
+
+    @Test
+    void withoutAPolicyAnybodyCanCall() {
+        call(null, "a", Protocol.ADD_EVENT, RAISED);
+
+        assertThat(lab.output("a")).isEqualTo("now");
+    }
+
+    @Test
+    void anotherApplicationNeedsTheOperationForTheNameOfTheWorkflow() {
+        String reason = "app 'shop' operation 'raise' on workflow 'waits' (instance 'a')";
+        allow("wa*", "get", "terminate");
+        assertDenied(() -> call(SHOP, "a", Protocol.ADD_EVENT, RAISED), reason);
+        allow("other", "raise");
+        assertDenied(() -> call(SHOP, "a", Protocol.ADD_EVENT, RAISED), reason);
+
+        allow("wa*", "raise");
+        call(SHOP, "a", Protocol.ADD_EVENT, RAISED);
+
+        assertThat(lab.output("a")).isEqualTo("now");
+        assertDenied(() -> call(SHOP, "a", Protocol.PURGE, Empty.getDefaultInstance()), "app 'shop' operation 'purge'");
+        assertDenied(
+                () -> call(SHOP, "a", Protocol.PURGE_TREE, Empty.getDefaultInstance()), "app 'shop' cannot invoke");
+    }
+
+    @Test
+    void aCallerMustBeAuthenticatedAndInTheNamespace() {
+        allow("*", "raise");
+
+        assertDenied(() -> call(null, "a", Protocol.ADD_EVENT, RAISED), "the caller is not authenticated");
+        assertDenied(
+                () -> call(new AppIdentity("lab", "other"), "a", Protocol.ADD_EVENT, RAISED),
+                "app 'lab' is in the namespace 'other'");
+    }
+
+    @Test
+    void aStreamNeedsTheOperationGet() {
+        Mono<InvokeResponse> first = host.client(RuntimeActorCalls.class).stream(
+                        type, "a", request(SHOP, Protocol.WAIT_FOR_STATUS, Empty.getDefaultInstance()))
+                .next();
+        allow("*", "raise");
+        assertDenied(() -> lab.result(first), "app 'shop' operation 'get'");
+
+        allow("*", "get");
+
+        assertThat(lab.result(first).body().type())
+                .isEqualTo("type.googleapis.com/durabletask.protos.backend.v1.WorkflowMetadata");
+    }
+
+    @Test
+    void anotherApplicationCannotGiveAResultForATaskThatItDoesNotHave() {
+        allow("*", "raise");
+        lab.start("slow", "b", "");
+        HistoryEvent forged = HistoryEvent.newBuilder()
+                .setTaskCompleted(TaskCompletedEvent.getDefaultInstance())
+                .build();
+        ActorReminder reminder = new ActorReminder(type, "b", "activity-result-1", "any", forged.toByteArray());
+
+        call(SHOP, "b", Protocol.ADD_EVENT, forged);
+        assertDenied(
+                () -> lab.result(host.client(RuntimeActorCalls.class).remind(reminder, SHOP)),
+                "app 'shop' cannot deliver a reminder");
+
+        assertThat(lab.output("b")).isEqualTo("true result");
+    }
+
+    @Test
+    void anInvalidPolicyLeavesItsLastVersionInForce() {
+        allow("*", "get");
+
+        allow("*", "raise", "misspelt");
+
+        assertDenied(() -> call(SHOP, "a", Protocol.ADD_EVENT, RAISED), "app 'shop' operation 'raise'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "*, '', true",
+        "Order*, OrderV2, true",
+        "Order*, order, false",
+        "*, a/b, false",
+        "a*b*c, aXbXbXc, true",
+        "a*b*c, aXbXcX, false",
+        "a?c, aéc, true",
+        "a?c, ac, false",
+        "v[0-9x], v7, true",
+        "v[^0-9], v7, false",
+        "a\\*, a*, true",
+        "a\\*, ab, false"
+    })
+    void patternsMatchAsInGo(String pattern, String name, boolean matches) {
+        assertThat(new Glob(pattern).matches(name)).isEqualTo(matches);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[", "[]", "[a", "[a-]", "[-a]", "a\\"})
+    void malformedPatternsAreRefused(String pattern) {
+        assertThatIllegalArgumentException().isThrownBy(() -> new Glob(pattern));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Obligations;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/**
+ * What the rules of the {@link Guard} are for: if all processes died now, every workflow would go on. A broken rule rarely changes a result,
+ * because that takes a crash at the right moment, but it breaks this at once.
+ */
+record GuardInvariant(Lab lab) {
+
+    private static final String PREFIX = "lab||dapr.internal.default.lab.workflow||";
+    private static final String METADATA = "||metadata";
+
+    /** Checks it after each change of the store, and each removal of a reminder. */
+    static void watch(Lab lab) {
+        GuardInvariant invariant = new GuardInvariant(lab);
+        lab.store.aroundWrite = writer -> invariant.check();
+        lab.scheduler.afterRemoval = invariant::check;
+        // The late deletion of an earlier guard would hit the one that has its name.
+        Set<JobKey> guards = new HashSet<>();
+        lab.scheduler.onAdd = job -> {
+            if (Guard.isGuard(job.key().name()) && !guards.add(job.key())) {
+                lab.failures.add(new AssertionError("the name of a guard is used again: " + job.key()));
+            }
+        };
+    }
+
+    private void check() {
+        lab.store.values.keySet().stream()
+                .filter(key -> key.startsWith(PREFIX) && key.endsWith(METADATA))
+                .map(key -> key.substring(PREFIX.length(), key.length() - METADATA.length()))
+                .filter(id -> lab.failures.isEmpty() && !hasReminder(id, Guard::isGuard))
+                .map(this::stored)
+                .forEach(this::checkUnguarded);
+    }
+
+    private void checkUnguarded(Instance instance) {
+        List<Obligation.Kind> owed = Obligations.all(instance).stream()
+                .filter(each -> !isFulfilled(each))
+                .map(Obligation::kind)
+                .toList();
+        if (!owed.isEmpty() || !instance.inbox().isEmpty()) {
+            lab.failures.add(new AssertionError("'" + instance.id() + "' has no guard, but owes " + owed + " and has "
+                    + instance.inbox().size() + " events in its inbox"));
+        }
+    }
+
+    private boolean isFulfilled(Obligation obligation) {
+        String id = obligation.run().instanceId();
+        int task = obligation.event().getEventId();
+        return switch (obligation.kind()) {
+            case RUN_ACTIVITY ->
+                hasReminder(id + "::" + task + "::" + obligation.run().generation(), name -> true);
+            case CREATE_TIMER -> hasReminder(id, name -> (name + "-").startsWith(Reminders.TIMER + task + "-"));
+            case START_CHILD ->
+                stored(obligation.event().getChildWorkflowInstanceCreated().getInstanceId())
+                        .exists();
+            case TELL_PARENT -> isKnownToParent(obligation);
+            default -> true;
+        };
+    }
+
+    private boolean isKnownToParent(Obligation end) {
+        Instance parent = stored(
+                end.run().start().getParentInstance().getWorkflowInstance().getInstanceId());
+        return Obligations.all(parent).stream().noneMatch(each -> each.kind() == Obligation.Kind.START_CHILD);
+    }
+
+    private boolean hasReminder(String actorId, Predicate<String> name) {
+        return lab.scheduler.jobs.keySet().stream()
+                .anyMatch(key -> key.target() instanceof JobTarget.Actor actor
+                        && actor.id().equals(actorId)
+                        && name.test(key.name()));
+    }
+
+    private Instance stored(String id) {
+        if (!lab.store.values.containsKey(PREFIX + id + METADATA)) {
+            return new Instance(id);
+        }
+        BackendWorkflowStateMetadata counts =
+                Protocol.parse(BackendWorkflowStateMetadata.parser(), bytes(id + METADATA));
+        return new Instance(
+                id,
+                new Commit(
+                        counts.getGeneration(),
+                        events(id + "||history", counts.getHistoryLength()),
+                        events(id + "||inbox", counts.getInboxLength()),
+                        null,
+                        null));
+    }
+
+    private List<HistoryEvent> events(String name, long count) {
+        return LongStream.range(0, count)
+                .mapToObj(place -> Protocol.parse(
+                        HistoryEvent.parser(), bytes(String.format(Locale.ROOT, "%s-%06d", name, place))))
+                .toList();
+    }
+
+    private byte[] bytes(String key) {
+        return lab.store.values.get(PREFIX + key).value().bytes();
+    }
+}

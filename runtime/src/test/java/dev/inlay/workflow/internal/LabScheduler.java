@@ -1,0 +1,158 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobHandler;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+/** The scheduler of a {@link Lab}. A reminder fires once, and is retried until it succeeds. */
+final class LabScheduler {
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    final Map<JobKey, Job> jobs = new LinkedHashMap<>();
+
+    /** Runs when a reminder has ended or was deleted. */
+    Runnable afterRemoval = () -> {};
+
+    Consumer<Job> onAdd = job -> {};
+
+    /** These are acknowledged, but not stored. */
+    Predicate<Job> isIgnored = job -> false;
+
+    int writes;
+    boolean isDown;
+
+    private final VirtualTimeScheduler clock;
+    private final TimeSource time;
+    private final Function<DueJob, Mono<Void>> delivery;
+
+    LabScheduler(VirtualTimeScheduler clock, Function<DueJob, Mono<Void>> delivery) {
+        this.clock = clock;
+        this.time = TimeSource.of(clock);
+        this.delivery = delivery;
+    }
+
+    List<String> names() {
+        return jobs.keySet().stream().map(JobKey::name).toList();
+    }
+
+    void add(Job job) {
+        onAdd.accept(job);
+        if (isIgnored.test(job)) {
+            return;
+        }
+        writes++;
+        jobs.put(job.key(), job);
+        fireAfter(job, Duration.between(time.now(), Instant.parse(job.dueTime())));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A job that was replaced by an equal one is another job.
+    private void fireAfter(Job job, Duration delay) {
+        clock.schedule(
+                () -> {
+                    if (jobs.get(job.key()) == job) {
+                        Mono.defer(() -> isDown
+                                        ? Mono.error(unavailable())
+                                        : delivery.apply(new DueJob(job.key(), job.data())))
+                                .subscribe(null, error -> fireAfter(job, RETRY), () -> {
+                                    jobs.computeIfPresent(job.key(), (key, present) -> present == job ? null : present);
+                                    afterRemoval.run();
+                                });
+                    }
+                },
+                Math.max(0, delay.toNanos()),
+                TimeUnit.NANOSECONDS);
+    }
+
+    private static RuntimeException unavailable() {
+        return new JobSchedulerException(JobSchedulerException.Reason.UNAVAILABLE, "no reply", null);
+    }
+
+    /** As one process sees it. */
+    JobScheduler through(Faults network, Consumer<JobHandler> onHandler) {
+        return new JobScheduler() {
+            @Override
+            public Mono<Void> schedule(Job job, boolean overwrite) {
+                return call(() -> {
+                    if (!overwrite && jobs.containsKey(job.key())) {
+                        throw new JobSchedulerException(JobSchedulerException.Reason.EXISTS, "exists", null);
+                    }
+                    add(job);
+                    return null;
+                });
+            }
+
+            @Override
+            public Mono<Job> get(JobKey key) {
+                return call(() -> jobs.get(key));
+            }
+
+            @Override
+            public Mono<Void> delete(JobKey key) {
+                return call(() -> {
+                    writes++;
+                    jobs.remove(key);
+                    afterRemoval.run();
+                    return null;
+                });
+            }
+
+            private <T> Mono<T> call(Supplier<T> work) {
+                return network.call(
+                        () -> isDown ? Mono.error(unavailable()) : Mono.fromSupplier(work), LabScheduler::unavailable);
+            }
+
+            @Override
+            public void deliverReminders(Set<String> actorTypes, JobHandler handler) {
+                onHandler.accept(actorTypes.isEmpty() ? null : handler);
+            }
+
+            @Override
+            public boolean isShared() {
+                return true;
+            }
+
+            @Override
+            public Flux<Job> list(JobTarget target) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public Mono<Void> deleteAll(JobTarget target, String namePrefix) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public void startJobs(JobHandler handler) {}
+
+            @Override
+            public Mono<Void> stopJobs() {
+                return Mono.empty();
+            }
+
+            @Override
+            public Mono<Void> close() {
+                return Mono.empty();
+            }
+        };
+    }
+}

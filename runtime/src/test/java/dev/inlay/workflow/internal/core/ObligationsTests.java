@@ -1,0 +1,68 @@
+package dev.inlay.workflow.internal.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.protocol.internal.workflow.ActivityResponse;
+import dev.inlay.protocol.internal.workflow.ExecutionCompletedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
+import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
+import dev.inlay.workflow.internal.core.Obligation.Kind;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ObligationsTests {
+
+    private static final HistoryEvent STEP = Events.at(Instant.EPOCH)
+            .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
+            .build();
+    private static final HistoryEvent START = Events.at(Instant.EPOCH)
+            .setExecutionStarted(ExecutionStartedEvent.newBuilder().setName("order"))
+            .build();
+
+    private static HistoryEvent activity(int id, String executionId) {
+        return Events.at(Instant.EPOCH)
+                .setEventId(id)
+                .setTaskScheduled(TaskScheduledEvent.newBuilder().setTaskExecutionId(executionId))
+                .build();
+    }
+
+    private static HistoryEvent resultOf(HistoryEvent activity) {
+        return Events.result(activity, ActivityResponse.getDefaultInstance(), Instant.EPOCH);
+    }
+
+    private static Instance stored(List<HistoryEvent> history, List<HistoryEvent> inbox) {
+        return new Instance("a", new Commit(1, history, inbox, null, null));
+    }
+
+    @Test
+    void aResultOfAnotherExecutionInTheInboxDoesNotSettleAnActivity() {
+        HistoryEvent task = activity(0, "second");
+
+        Instance instance = stored(List.of(STEP, START, task), List.of(resultOf(activity(0, "first"))));
+
+        assertThat(Obligations.all(instance)).extracting(Obligation::event).containsExactly(task);
+        assertThat(new Admission(instance, 1 << 20).judge(Arrival.of(resultOf(task))))
+                .isEqualTo(Admission.Verdict.ACCEPT);
+        assertThat(Obligations.all(stored(List.of(STEP, START, task), List.of(resultOf(task)))))
+                .isEmpty();
+    }
+
+    @Test
+    void aWorkflowThatHasEndedOwesTheActivitiesOfItsLastStepOnly() {
+        HistoryEvent last = activity(1, "");
+        HistoryEvent end = Events.at(Instant.EPOCH)
+                .setEventId(2)
+                .setExecutionCompleted(ExecutionCompletedEvent.getDefaultInstance())
+                .build();
+
+        Instance instance = stored(List.of(STEP, START, activity(0, ""), STEP, last, end), List.of());
+
+        assertThat(Obligations.all(instance))
+                .filteredOn(owed -> owed.kind() == Kind.RUN_ACTIVITY)
+                .extracting(Obligation::event)
+                .containsExactly(last);
+    }
+}

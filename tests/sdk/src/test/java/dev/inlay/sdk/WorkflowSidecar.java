@@ -1,0 +1,41 @@
+package dev.inlay.sdk;
+
+import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.process.FreePorts;
+import java.io.IOException;
+
+/** A sidecar that runs workflows by itself, and keeps its gRPC port over a restart. */
+final class WorkflowSidecar {
+
+    private final TestRuntimes runtimes;
+    private final Daprd.Builder builder;
+    private final int grpcPort = FreePorts.find();
+    private Daprd process;
+
+    WorkflowSidecar(TestRuntimes runtimes, String appId, String... flags) throws IOException {
+        this.runtimes = runtimes;
+        this.builder = runtimes.sidecar(appId)
+                .flag("--placement-host-address=local")
+                .flag("--scheduler-host-address=local")
+                .flag("--dapr-grpc-port=" + grpcPort);
+        for (String flag : flags) {
+            builder.flag(flag);
+        }
+        this.process = runtimes.start(builder);
+    }
+
+    int grpcPort() {
+        return grpcPort;
+    }
+
+    void killAndRestart() throws IOException {
+        ProcessHandle killed = process.process().handle();
+        killed.destroyForcibly();
+        killed.onExit().join();
+        process = runtimes.start(builder);
+    }
+
+    String log() {
+        return String.join("\n", process.log());
+    }
+}

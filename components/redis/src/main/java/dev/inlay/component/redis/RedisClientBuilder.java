@@ -7,10 +7,10 @@ import dev.inlay.time.TimeSource;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.RedisCredentials;
-import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.SocketOptions.TcpUserTimeoutOptions;
+import io.lettuce.core.StaticCredentialsProvider;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
@@ -115,7 +115,9 @@ final class RedisClientBuilder {
         String password = login.password();
         if (password != null) {
             RedisCredentials credentials = RedisCredentials.just(login.username(), password);
-            uri.setCredentialsProvider(RedisCredentialsProvider.from(() -> credentials));
+            // With a provider that is not immediate, Lettuce can end the handshake outside of the event loop. It then
+            // reports the connection before that takes commands, and rejects the first one.
+            uri.setCredentialsProvider(new StaticCredentialsProvider(credentials));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
 import dev.inlay.component.redis.RedisConnectionSettings.Login;
 import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.testkit.component.TestManifest;
+import io.lettuce.core.RedisCredentialsProvider.ImmediateRedisCredentialsProvider;
 import io.lettuce.core.RedisURI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -86,6 +87,13 @@ class RedisMetadataTests {
                 .isEqualTo("watcher"));
         assertThat(usernameOf(uri)).isEqualTo("app");
         assertThat(uri.getDatabase()).isEqualTo(4);
+    }
+
+    @Test
+    void a_login_keeps_the_handshake_on_the_event_loop() {
+        RedisURI uri = RedisClientBuilder.uri(settings("redisHost", "redis:6379", "redisPassword", "p"));
+
+        assertThat(uri.getCredentialsProvider()).isInstanceOf(ImmediateRedisCredentialsProvider.class);
     }
 
     @Test

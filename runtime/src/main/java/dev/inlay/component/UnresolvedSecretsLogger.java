@@ -1,8 +1,8 @@
 package dev.inlay.component;
 
+import dev.inlay.internal.concurrent.Throttle;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,13 +14,12 @@ final class UnresolvedSecretsLogger {
     private static final Duration REMINDER_PERIOD = Duration.ofMinutes(1);
 
     private final ComponentManifest component;
-    private final TimeSource time;
+    private final Throttle reminders;
     private volatile ResolvedSecrets secrets = ResolvedSecrets.NONE;
-    private volatile @Nullable Long lastReminderNanos;
 
     UnresolvedSecretsLogger(ComponentManifest component, TimeSource time) {
         this.component = component;
-        this.time = time;
+        this.reminders = new Throttle(REMINDER_PERIOD, time);
     }
 
     /** Records the secrets of an attempt to initialize. Logs only if other ones are missing than before. */
@@ -41,9 +40,7 @@ final class UnresolvedSecretsLogger {
 
     /** Some components log in with their first call, long after the warning of the start. */
     void callFailed() {
-        Long last = lastReminderNanos;
-        if (last == null || time.since(last).compareTo(REMINDER_PERIOD) >= 0) {
-            lastReminderNanos = time.nanoTime();
+        if (reminders.tryAcquire()) {
             LOG.warn("a call of {} has failed, perhaps because {}", component.displayName(), secrets.problems());
         }
     }

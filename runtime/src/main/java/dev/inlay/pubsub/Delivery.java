@@ -3,6 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.Throttle;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.MessagePosition;
@@ -39,7 +40,7 @@ final class Delivery implements MessageBroker.MessageHandler {
     private final BooleanSupplier isStopping;
     private final boolean isRaw;
     private final boolean skipsFailedRules;
-    private volatile @Nullable Long handBackLoggedAt;
+    private final Throttle handBackLog;
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
@@ -63,6 +64,7 @@ final class Delivery implements MessageBroker.MessageHandler {
         this.isStopping = isStopping;
         this.skipsFailedRules = skipsFailedRules;
         this.isRaw = subscription.isRaw();
+        this.handBackLog = new Throttle(HAND_BACK_LOG_INTERVAL, context.time());
     }
 
     @Override
@@ -118,9 +120,7 @@ final class Delivery implements MessageBroker.MessageHandler {
 
     /** Logs now and then, because later events can wait behind this one until the instance stops. */
     private Mono<DeliveryStatus> handBack(BrokerMessage message, EventEnvelope event) {
-        Long loggedAt = handBackLoggedAt;
-        if (loggedAt == null || context.time().since(loggedAt).compareTo(HAND_BACK_LOG_INTERVAL) >= 0) {
-            handBackLoggedAt = context.time().nanoTime();
+        if (handBackLog.tryAcquire()) {
             LOG.info(
                     "Events of topic {} in {} wait for another instance, which has a route for them",
                     message.topic(),

@@ -1,5 +1,6 @@
 package dev.inlay.internal.schedule;
 
+import dev.inlay.internal.concurrent.Throttle;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
@@ -19,12 +20,10 @@ public final class TriggerLog {
     /** As for the turns of actors, which reminders are. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
-    private final TimeSource time;
-    private boolean hasWarned;
-    private long lastWarning;
+    private final Throttle warnings;
 
     public TriggerLog(TimeSource time) {
-        this.time = time;
+        this.warnings = new Throttle(WARNING_INTERVAL, time);
     }
 
     /** The subject of a message. */
@@ -49,7 +48,7 @@ public final class TriggerLog {
 
     /** Warns once a minute, because an outage or a deployment concerns many triggers. */
     public void undelivered(JobKey key, Outcome outcome) {
-        if (!isWarningDue()) {
+        if (!warnings.tryAcquire()) {
             LOG.debug("{} waits: {}", nameOf(key), outcome.reason());
         } else if (outcome.kind() == Outcome.Kind.DECLINED) {
             LOG.warn(
@@ -63,15 +62,6 @@ public final class TriggerLog {
                     nameOf(key),
                     outcome.reason());
         }
-    }
-
-    private synchronized boolean isWarningDue() {
-        if (hasWarned && time.since(lastWarning).compareTo(WARNING_INTERVAL) < 0) {
-            return false;
-        }
-        hasWarned = true;
-        lastWarning = time.nanoTime();
-        return true;
     }
 
     /** @param job see {@link #nameOf} */

@@ -1,5 +1,6 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.concurrent.Throttle;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
@@ -40,18 +41,14 @@ final class LockWaits implements Sql {
     private final Database database;
     private final Retry backoff;
     private final AtomicBoolean isOneWaiting;
-    private final TimeSource time;
+    private final Throttle warnings;
     private final String advice;
-
-    /** Guarded by this. */
-    private long loggedAtNanos;
 
     /** @param isOneWaiting the same for all stores that share the pool */
     LockWaits(Database database, String table, AtomicBoolean isOneWaiting, TimeSource time) {
         this.isOneWaiting = isOneWaiting;
         this.database = database;
-        this.time = time;
-        this.loggedAtNanos = time.nanoTime() - LOG_INTERVAL.toNanos();
+        this.warnings = new Throttle(LOG_INTERVAL, time);
         this.advice =
                 "the key or its table is locked by an open transaction; cure: end it. This query lists the candidates, the oldest first:"
                         + " select distinct pid, application_name, xact_start, query from pg_locks join pg_stat_activity using (pid)"
@@ -122,17 +119,9 @@ final class LockWaits implements Sql {
                                 : error)
                 .doOnTerminate(() -> isLocked.set(false))
                 .doOnCancel(() -> {
-                    if (isLocked.get() && isLogDue()) {
+                    if (isLocked.get() && warnings.tryAcquire()) {
                         LOG.warn("A call of PostgreSQL at {} was given up ({})", database.address(), advice);
                     }
                 });
-    }
-
-    private synchronized boolean isLogDue() {
-        boolean isDue = time.since(loggedAtNanos).compareTo(LOG_INTERVAL) >= 0;
-        if (isDue) {
-            loggedAtNanos = time.nanoTime();
-        }
-        return isDue;
     }
 }

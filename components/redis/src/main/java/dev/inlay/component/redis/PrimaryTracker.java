@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.concurrent.Throttle;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.resource.NettyCustomizer;
@@ -31,6 +32,7 @@ final class PrimaryTracker extends FirstHandler {
 
     private final String address;
     private final TimeSource time;
+    private final Throttle reconnects;
     private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
 
     /** What the Sentinels have announced; null without them. */
@@ -40,7 +42,6 @@ final class PrimaryTracker extends FirstHandler {
     private volatile @Nullable RedisAddress lookedUp;
 
     private volatile @Nullable Long promotingSince;
-    private long reconnectedAt;
 
     /**
      * @param next the customizer that is called first
@@ -50,7 +51,7 @@ final class PrimaryTracker extends FirstHandler {
         super(next);
         this.address = address;
         this.time = time;
-        this.reconnectedAt = time.nanoTime() - RECONNECT_INTERVAL.toNanos();
+        this.reconnects = new Throttle(RECONNECT_INTERVAL, time);
     }
 
     /** The server for a new connection; null if no Sentinel has announced one. */
@@ -93,18 +94,10 @@ final class PrimaryTracker extends FirstHandler {
 
     /** Reconnects if a command has failed because its server is a replica. */
     void onFailure(Throwable error) {
-        if (RedisFailures.isFromReplica(error) && isReconnectDue()) {
+        if (RedisFailures.isFromReplica(error) && reconnects.tryAcquire()) {
             LOG.warn("Redis at {} is a read-only replica; reconnecting to find the primary", address);
             channels.forEach(Channel::close);
         }
-    }
-
-    private synchronized boolean isReconnectDue() {
-        boolean isDue = time.since(reconnectedAt).compareTo(RECONNECT_INTERVAL) >= 0;
-        if (isDue) {
-            reconnectedAt = time.nanoTime();
-        }
-        return isDue;
     }
 
     @Override

@@ -13,6 +13,11 @@ public final class InvalidComponentException extends InlayException implements P
         super(CommonError.BAD_REQUEST, message);
     }
 
+    /** With the failure that has shown the fault. Its message must not contain a sensitive value either. */
+    public InvalidComponentException(String message, Throwable cause) {
+        super(CommonError.BAD_REQUEST, message, cause);
+    }
+
     @Override
     public boolean isPermanent() {
         return true;

@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.ConnectionStringException;
 import dev.inlay.component.postgres.internal.JdbcDriver;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ final class ConnectionParameters {
     private record Restricted(String name, List<String> values, String instead) {
 
         InvalidComponentException refusal() {
-            return new InvalidComponentException(
+            return ConnectionStringException.refusal(
                     "the parameter '" + name + "' of the connection string is not supported"
                             + (values.isEmpty()
                                     ? " (expected: a connection string without it"
@@ -107,7 +108,7 @@ final class ConnectionParameters {
     }
 
     private static InvalidComponentException driverTooOld(String parameter, JdbcDriver driver) {
-        return new InvalidComponentException("the parameter '" + parameter
+        return ConnectionStringException.refusal("the parameter '" + parameter
                 + "' of the connection string is not enforced by " + driver.version()
                 + " (expected: org.postgresql:postgresql 42.7.12 or later; with Spring Boot's parent, set the Maven"
                 + " property postgresql.version)");

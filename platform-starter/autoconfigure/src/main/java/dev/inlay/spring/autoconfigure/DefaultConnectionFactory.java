@@ -6,6 +6,7 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.component.internal.ConnectionStringException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ record DefaultConnectionFactory(ComponentFactory factory, Supplier<ApplicationPo
                     context.json()));
         } catch (InvalidComponentException e) {
             // The user has written no connection string, and would look for one.
-            throw String.valueOf(e.getMessage()).contains("of the connection string")
+            throw e.getCause() instanceof ConnectionStringException
                     ? new InvalidComponentException(e.getMessage() + "; the connection string comes from "
                             + database.get().origin())
                     : e;

@@ -34,24 +34,18 @@ public final class FreePorts {
 
     /** One free port. */
     public static int find() {
-        for (int i = 0; i < COUNT; i++) {
-            int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
-            if (isFree(port)) {
-                return port;
-            }
-        }
-        throw new IllegalStateException("no port from " + FIRST + " to " + (FIRST + COUNT - 1) + " is free");
+        return findPair(0);
     }
 
     /** A free port for a server that also listens at a fixed distance above it, as a node of Redis Cluster does. */
     public static int findPair(int distance) {
         for (int i = 0; i < COUNT; i++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
-            if (port + distance < FIRST + COUNT && isFree(port) && isFree(port + distance)) {
+            if (port + distance < FIRST + COUNT && isFree(port) && (distance == 0 || isFree(port + distance))) {
                 return port;
             }
         }
-        throw new IllegalStateException("no two ports at a distance of " + distance + " are free");
+        throw new IllegalStateException("no port from " + FIRST + " to " + (FIRST + COUNT - 1) + " is free");
     }
 
     /** Waits until nothing listens on a port, as after a server that was killed while it wrote to a slow disk. */

@@ -16,7 +16,7 @@ final class JoinedStateStore extends StateOperations {
     JoinedStateStore(StateTable table, StateStatements statements, CallerConnection caller) {
         super(table, statements);
         this.caller = caller;
-        this.writer = new StateWriter(caller, table.layout(), statements);
+        this.writer = new StateWriter(caller, StateWriter.Locking.IN_CALLERS_TRANSACTION, table.layout(), statements);
     }
 
     @Override

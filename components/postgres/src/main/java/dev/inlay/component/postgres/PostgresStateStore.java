@@ -65,8 +65,12 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
         this.cleanupInterval = cleanupInterval;
         this.locks = server.lockWaits(database, table.name());
         this.reads = new ReadBatcher(database, locks, statements, this::value);
-        this.writer = new StateWriter(locks, table.layout(), statements);
-        this.writes = new WriteBatcher(database, locks, new StateWriter(database, table.layout(), statements), writer);
+        this.writer = new StateWriter(locks, StateWriter.Locking.WAITS, table.layout(), statements);
+        this.writes = new WriteBatcher(
+                database,
+                locks,
+                new StateWriter(database, StateWriter.Locking.GIVES_UP, table.layout(), statements),
+                writer);
         this.identity = new TableIdentity(database, table);
         this.scans =
                 new Limiter("state store " + context.name(), database.pool().size() / 2, QueueLimit.STANDARD);

@@ -26,11 +26,23 @@ final class StateWriter {
             .filter(error -> error instanceof DatabaseException known && known.isCollision())
             .onRetryExhaustedThrow((spec, retry) -> retry.failure());
 
+    /** What a statement does about keys that another transaction has locked. */
+    enum Locking {
+        /** It is part of the caller's transaction, and cannot be repeated. */
+        IN_CALLERS_TRANSACTION,
+        /** It waits for them, so it has to lock them in the order that avoids deadlocks. */
+        WAITS,
+        /** It gives up after a short lock timeout. */
+        GIVES_UP
+    }
+
     private final Sql sql;
+    private final Locking locking;
     private final StateLayout layout;
     private final StateStatements statements;
 
-    StateWriter(Sql sql, StateLayout layout, StateStatements statements) {
+    StateWriter(Sql sql, Locking locking, StateLayout layout, StateStatements statements) {
+        this.locking = locking;
         this.sql = sql;
         this.layout = layout;
         this.statements = statements;
@@ -70,7 +82,7 @@ final class StateWriter {
     private Mono<List<ChangeSet.Check>> failedChecks(List<Change> changes) {
         ChangeSet set = new ChangeSet(layout, changes);
         Function<Row, ChangeSet.Check> failedCheck = row -> set.check(row.require(0, Integer.class));
-        if (sql instanceof CallerConnection) {
+        if (locking == Locking.IN_CALLERS_TRANSACTION) {
             Mono<List<ChangeSet.Check>> write = sql.query(statements.change, failedCheck, set.parameters());
             return set.canCollide()
                     ? sql.update(statements.reserve, (Object) set.keys()).then(write)
@@ -79,7 +91,7 @@ final class StateWriter {
         Mono<List<ChangeSet.Check>> write;
         if (set.onlyUpserts()) {
             write = sql.update(statements.setAll, set.upsertParameters()).thenReturn(List.of());
-        } else if (set.onlyFencedUpserts() && !(sql instanceof LockWaits)) {
+        } else if (set.onlyFencedUpserts() && locking == Locking.GIVES_UP) {
             write = sql.query(statements.setAllFenced, failedCheck, set.fencedParameters());
         } else {
             write = sql.query(statements.change, failedCheck, set.parameters());

@@ -143,22 +143,22 @@ final class ChangeSet {
 
     /** Whether each write sets a key, and nothing is checked. */
     boolean onlyUpserts() {
-        return checks.isEmpty() && setsUncheckedKeys();
+        return checks.isEmpty() && onlySets();
     }
 
-    /** Whether each write sets a key, and each check compares the bytes of another key, as when an actor saves behind its fence. */
+    /** Whether each write sets a key, and each check compares the bytes of a key, as when an actor saves behind its fence. */
     boolean onlyFencedUpserts() {
         for (Check check : checks) {
             if (!check.condition().equals(Condition.VALUE.name())) {
                 return false;
             }
         }
-        return setsUncheckedKeys();
+        return onlySets();
     }
 
-    private boolean setsUncheckedKeys() {
-        for (Map.Entry<String, Write> write : writes.entrySet()) {
-            if (write.getValue().effect() != Effect.SET || checkedKeys.contains(write.getKey())) {
+    private boolean onlySets() {
+        for (Write write : writes.values()) {
+            if (write.effect() != Effect.SET) {
                 return false;
             }
         }

@@ -39,7 +39,7 @@ final class StateStatements {
     final String setAll;
 
     /**
-     * For changes that set keys if other keys have the expected bytes, as when actors save behind their fences. Parameters: {@link
+     * For changes that set keys if keys have the expected bytes, as when actors save behind their fences. Parameters: {@link
      * ChangeSet#fencedParameters}. Returns the numbers of the checks that have failed.
      */
     final String setAllFenced;

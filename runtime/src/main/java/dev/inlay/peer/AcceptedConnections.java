@@ -8,12 +8,20 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ServerChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** The open connections of a server, for which gRPC has no API. Thread-safe. */
 @Sharable
 final class AcceptedConnections extends ChannelInboundHandlerAdapter {
 
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+
+    private final Consumer<Channel> onAccept;
+
+    /** @param onAccept gets each connection before gRPC does */
+    AcceptedConnections(Consumer<Channel> onAccept) {
+        this.onAccept = onAccept;
+    }
 
     ChannelFactory<ServerChannel> addTo(ChannelFactory<? extends ServerChannel> delegate) {
         return () -> {
@@ -28,6 +36,7 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         if (accepted instanceof Channel connection) {
             open.add(connection);
+            onAccept.accept(connection);
             connection.closeFuture().addListener(closed -> open.remove(connection));
         }
         context.fireChannelRead(accepted);

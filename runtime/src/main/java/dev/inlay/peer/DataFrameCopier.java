@@ -2,11 +2,8 @@ package dev.inlay.peer;
 
 import dev.inlay.internal.memory.MemoryBudget;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ServerChannel;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -21,23 +18,6 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 final class DataFrameCopier extends ChannelInboundHandlerAdapter {
 
     private final long earlierRefusals = MemoryBudget.PROCESS.refusals();
-
-    /** Adds a copier to each connection that these channels accept. */
-    static ChannelFactory<ServerChannel> addTo(ChannelFactory<ServerChannel> servers) {
-        return () -> {
-            ServerChannel server = servers.newChannel();
-            server.pipeline().addLast(new ChannelInboundHandlerAdapter() {
-                @Override
-                public void channelRead(ChannelHandlerContext context, Object accepted) {
-                    if (accepted instanceof Channel connection) {
-                        connection.pipeline().addLast(new DataFrameCopier());
-                    }
-                    context.fireChannelRead(accepted);
-                }
-            });
-            return server;
-        };
-    }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {

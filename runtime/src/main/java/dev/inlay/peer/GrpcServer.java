@@ -2,6 +2,7 @@ package dev.inlay.peer;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.error.AddressUnavailableException;
+import dev.inlay.peer.internal.OversizedRequests;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.grpc.Server;
@@ -40,7 +41,8 @@ public final class GrpcServer {
     private final String name;
     private final SocketAddress address;
     private final Server server;
-    private final AcceptedConnections connections = new AcceptedConnections();
+    private final AcceptedConnections connections = new AcceptedConnections(
+            connection -> connection.pipeline().addLast(new DataFrameCopier(), new OversizedRequests()));
 
     /**
      * Creates the server without starting it.
@@ -68,11 +70,11 @@ public final class GrpcServer {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
                 .bossEventLoopGroup(eventLoops.acceptors())
                 .workerEventLoopGroup(eventLoops.servers())
-                .channelFactory(connections.addTo(DataFrameCopier.addTo(HandshakeFailureLogger.channelFactory(
+                .channelFactory(connections.addTo(HandshakeFailureLogger.channelFactory(
                         address instanceof DomainSocketAddress
                                 ? eventLoops.serverDomainSocketChannel()
                                 : eventLoops.serverChannel(),
-                        time))))
+                        time)))
                 .directExecutor()
                 .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

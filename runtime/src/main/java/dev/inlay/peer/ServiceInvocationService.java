@@ -9,6 +9,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.peer.internal.ActorStatusException;
+import dev.inlay.peer.internal.FlowControlledResponses;
 import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.Actor;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
@@ -89,11 +90,11 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
         InvokeRequest request = actorRequest(envelope, caller);
         if (request != null) {
             Actor actor = envelope.getActor();
-            ResponseStream.send(
+            FlowControlledResponses.send(
                     runtime.stream(actor.getActorType(), actor.getActorId(), request)
                             .concatMap(this::toMessage, 0),
-                    ServiceInvocationService::actorFailure,
-                    (ServerCallStreamObserver<InternalInvokeResponse>) caller);
+                    caller,
+                    error -> actorFailure(error).asRuntimeException());
         }
     }
 

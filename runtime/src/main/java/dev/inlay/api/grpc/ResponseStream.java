@@ -1,63 +1,18 @@
 package dev.inlay.api.grpc;
 
-import io.grpc.Context;
-import io.grpc.stub.ServerCallStreamObserver;
+import dev.inlay.peer.internal.FlowControlledResponses;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.reactivestreams.Subscription;
 import reactor.core.Disposable;
-import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 
-/** Sends the responses of a server stream. It requests one only when the connection can take it, since gRPC buffers without limit. */
-final class ResponseStream<A> extends BaseSubscriber<A> {
+/** Sends the responses of a server stream of the API, in the trace of its call. */
+final class ResponseStream {
 
-    private final ServerCallStreamObserver<A> caller;
-    private final GrpcErrors errors;
-    private final AtomicBoolean isIdle = new AtomicBoolean();
-
-    private ResponseStream(ServerCallStreamObserver<A> caller, GrpcErrors errors) {
-        this.caller = caller;
-        this.errors = errors;
-    }
+    private ResponseStream() {}
 
     /** Must be called by the handler of the call, before that returns. */
     static <A> Disposable send(Flux<A> responses, StreamObserver<A> observer, GrpcErrors errors) {
-        ServerCallStreamObserver<A> caller = (ServerCallStreamObserver<A>) observer;
-        ResponseStream<A> stream = new ResponseStream<>(caller, errors);
-        caller.setOnCancelHandler(stream::dispose);
-        caller.setOnReadyHandler(stream::requestIfReady);
-        Flux<A> traced = responses.contextWrite(TracingInterceptor.reactorContext());
-        Context.ROOT.run(() -> traced.subscribe(stream));
-        return stream;
-    }
-
-    /** The first response is requested at once, so that a caller who never reads still gets a timeout. */
-    @Override
-    protected void hookOnSubscribe(Subscription subscription) {
-        request(1);
-    }
-
-    @Override
-    protected void hookOnNext(A response) {
-        caller.onNext(response);
-        isIdle.set(true);
-        requestIfReady();
-    }
-
-    private void requestIfReady() {
-        if (caller.isReady() && isIdle.getAndSet(false)) {
-            request(1);
-        }
-    }
-
-    @Override
-    protected void hookOnComplete() {
-        caller.onCompleted();
-    }
-
-    @Override
-    protected void hookOnError(Throwable error) {
-        caller.onError(errors.of(error));
+        return FlowControlledResponses.send(
+                responses.contextWrite(TracingInterceptor.reactorContext()), observer, errors::of);
     }
 }

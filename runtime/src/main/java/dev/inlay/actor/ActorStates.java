@@ -18,6 +18,7 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
+import dev.inlay.state.internal.EncryptedValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,12 +85,9 @@ final class ActorStates {
                     key(FENCE), name, null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, ttl, metadata);
         }
 
-        /** Executes operations if the fence has this name, and the other keys have their values. */
-        Mono<Void> transact(
-                StateStore component, List<StoreOperation> operations, StateValue name, List<ExpectedValue> others) {
-            List<ExpectedValue> expected = new ArrayList<>(others);
-            expected.add(new ExpectedValue(key(FENCE), name));
-            return component.transactFenced(key(FENCE), operations, expected);
+        /** Executes operations if the fence has this name. */
+        Mono<Void> transact(StateStore component, List<StoreOperation> operations, StateValue name) {
+            return component.transactFenced(key(FENCE), operations, List.of(new ExpectedValue(key(FENCE), name)));
         }
 
         /** Whether a transaction can check this value together with the fence. One of Redis Cluster cannot. */
@@ -188,7 +187,7 @@ final class ActorStates {
         return store.transact(
                         1,
                         component -> component.checksValues()
-                                ? keys.transact(component, List.of(change.of(component, keys, name)), name, List.of())
+                                ? keys.transact(component, List.of(change.of(component, keys, name)), name)
                                         .onErrorComplete(UnexpectedValueException.class)
                                 : Mono.empty())
                 .doOnError(error ->
@@ -219,26 +218,30 @@ final class ActorStates {
                         .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
     }
 
-    /** See {@link dev.inlay.actor.internal.FencedState#canCreate}. */
-    Mono<Boolean> canCreate(ActorKey actor, String name) {
+    /** See {@link dev.inlay.actor.internal.FencedState#canCompare}. */
+    Mono<Boolean> canCompare(ActorKey actor, String name) {
         Keys keys = Keys.of(app, actor);
-        return store.ask(component -> keys.canExpect(component, name))
-                .flatMap(canExpect ->
-                        canExpect ? get(actor, List.of(FENCE, name), null).map(Map::isEmpty) : Mono.just(false));
+        return store.ask(component -> !(component instanceof EncryptedValues) && keys.canExpect(component, name));
     }
 
-    /** See {@link dev.inlay.actor.internal.FencedState#create}. A repeated or late attempt fails, because the fence exists then. */
-    Mono<Void> create(ActiveActor active, String name, List<RawActorClient.StateChange> changes) {
-        Keys keys = Keys.of(app, active.key());
-        StateValue claimed = active.fence().newName();
-        List<ExpectedValue> absent =
-                List.of(new ExpectedValue(keys.key(FENCE), null), new ExpectedValue(keys.key(name), null));
+    /** See {@link dev.inlay.actor.internal.FencedState#compareAndWrite}. */
+    Mono<Void> compareAndWrite(
+            ActorKey actor,
+            List<RawActorClient.StateChange> changes,
+            List<ExpectedValue> expected,
+            Supplier<@Nullable StateValue> fence) {
+        Keys keys = Keys.of(app, actor);
+        List<ExpectedValue> values = expected.stream()
+                .map(each -> new ExpectedValue(keys.key(each.key()), each.value()))
+                .toList();
         return store.transact(changes.size() + 1, component -> {
                     List<StoreOperation> operations = new ArrayList<>(operations(keys, changes));
-                    operations.add(keys.write(component, claimed));
-                    return component.transactFenced(keys.key(FENCE), operations, absent);
+                    StateValue name = fence.get();
+                    if (name != null) {
+                        operations.add(keys.write(component, name));
+                    }
+                    return component.transact(operations, values);
                 })
-                .doOnSuccess(done -> active.fence().claimed(claimed))
                 .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
     }
 
@@ -246,13 +249,8 @@ final class ActorStates {
         return claim(active.fence(), Keys.of(app, active.key()));
     }
 
-    /**
-     * Like {@link #change}, for an activation that ends after any failure, and so need not find out whether an attempt was executed.
-     *
-     * @param expected has the name of a value
-     */
-    Mono<Void> changeOrFail(
-            ActiveActor active, List<RawActorClient.StateChange> changes, @Nullable ExpectedValue expected) {
+    /** Like {@link #change}, for an activation that ends after any failure, and so need not find out whether an attempt was executed. */
+    Mono<Void> changeOrFail(ActiveActor active, List<RawActorClient.StateChange> changes) {
         Keys keys = Keys.of(app, active.key());
         List<StoreOperation> operations = operations(keys, changes);
         return claim(active.fence(), keys)
@@ -260,10 +258,7 @@ final class ActorStates {
                     if (!component.checksValues()) {
                         return operations.isEmpty() ? Mono.empty() : component.transact(operations);
                     }
-                    List<ExpectedValue> others = expected != null && keys.canExpect(component, expected.key())
-                            ? List.of(new ExpectedValue(keys.key(expected.key()), expected.value()))
-                            : List.of();
-                    return attempt(component, keys, operations, others, active.fence(), name -> {});
+                    return attempt(component, keys, operations, active.fence(), name -> {});
                 }))
                 .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
     }
@@ -310,7 +305,7 @@ final class ActorStates {
                 .then(store.transact(
                         operations.size() + 1,
                         component -> component.checksValues()
-                                ? attempt(component, keys, operations, List.of(), fence, written::add)
+                                ? attempt(component, keys, operations, fence, written::add)
                                 : component.transact(operations)))
                 .onErrorResume(
                         error -> error instanceof UnexpectedValueException || error instanceof EtagMismatchException,
@@ -338,7 +333,6 @@ final class ActorStates {
             StateStore component,
             Keys keys,
             List<StoreOperation> operations,
-            List<ExpectedValue> others,
             StateFence fence,
             Consumer<StateValue> onNewName) {
         StateFence.Attempt attempt = fence.begin(operations.stream().anyMatch(operation -> operation.etag() != null));
@@ -349,7 +343,7 @@ final class ActorStates {
             all = new ArrayList<>(operations);
             all.add(keys.write(component, replacement));
         }
-        return keys.transact(component, all, attempt.expected(), others)
+        return keys.transact(component, all, attempt.expected())
                 .doOnSuccess(done -> fence.succeeded(attempt))
                 .doOnCancel(fence::uncertain)
                 .doOnError(ActorStateAccess::mayHaveSucceeded, error -> fence.uncertain());

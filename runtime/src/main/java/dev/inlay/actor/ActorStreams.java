@@ -12,6 +12,7 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -22,6 +23,9 @@ final class ActorStreams {
     private static final int STREAM_SIZE = 10 << 10;
 
     private static final Backoff RECONNECT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10), 2);
+
+    /** The former host may learn of a move later, and would take the end of a stream for the caller's wish. */
+    private static final Duration OVERLAP = Duration.ofSeconds(1);
 
     private final Placement placement;
     private final ActiveActors actors;
@@ -37,10 +41,18 @@ final class ActorStreams {
     }
 
     /** The responses of whichever instance has the actor. Reconnects with a back-off, and at once when the actor moves. Never ends. */
-    Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request) {
-        return repeated(locations(actor)
-                .switchMap(location ->
-                        location.isEmpty() ? Flux.empty() : repeated(open(location.get(), actor, request))));
+    Flux<InvokeResponse> follow(ActorKey actor, Supplier<InvokeRequest> request) {
+        return repeated(
+                locations(actor).mapNotNull(location -> location.orElse(null)).flatMap(location -> repeated(
+                                open(location, actor, request))
+                        .takeUntilOther(awaitMove(actor, location))));
+    }
+
+    private Mono<?> awaitMove(ActorKey actor, ActorLocation from) {
+        return locations(actor)
+                .filter(location -> !location.equals(Optional.of(from)))
+                .next()
+                .delayElement(OVERLAP, time.scheduler());
     }
 
     private Flux<InvokeResponse> repeated(Flux<InvokeResponse> stream) {
@@ -48,8 +60,9 @@ final class ActorStreams {
                 .concatMap(end -> Mono.delay(RECONNECT.after((int) Math.min(end.getT1() + 1, 100)), time.scheduler())));
     }
 
-    private Flux<InvokeResponse> open(ActorLocation location, ActorKey actor, InvokeRequest request) {
+    private Flux<InvokeResponse> open(ActorLocation location, ActorKey actor, Supplier<InvokeRequest> next) {
         return Flux.defer(() -> {
+            InvokeRequest request = next.get();
             if (location.isLocal()) {
                 return here(actor, request);
             }

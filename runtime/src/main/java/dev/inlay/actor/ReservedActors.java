@@ -11,9 +11,11 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.peer.CallerHeaders;
 import dev.inlay.placement.Placement;
 import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -35,17 +37,33 @@ record ReservedActors(
 
     @Override
     public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
-        return router.call(actor, request.withHeaders(CallerHeaders.withCaller(request.headers(), self)));
+        return router.call(actor, withCaller(request));
     }
 
     @Override
-    public Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request) {
-        return router.streams().follow(actor, request.withHeaders(CallerHeaders.withCaller(request.headers(), self)));
+    public Flux<InvokeResponse> follow(ActorKey actor, Supplier<InvokeRequest> request) {
+        return router.streams().follow(actor, () -> withCaller(request.get()));
+    }
+
+    private InvokeRequest withCaller(InvokeRequest request) {
+        return request.withHeaders(CallerHeaders.withCaller(request.headers(), self));
+    }
+
+    @Override
+    public Mono<Boolean> hasHost(ActorKey actor) {
+        return Mono.defer(() -> placement.find(actor.type(), actor.id()) != null
+                ? Mono.just(true)
+                : placement.locate(actor.type(), actor.id()).hasElement());
     }
 
     @Override
     public boolean isHere(ActorKey actor) {
         return placement.belongsHere(actor.type(), actor.id());
+    }
+
+    @Override
+    public int placementEpoch() {
+        return placement.epoch();
     }
 
     @Override
@@ -64,24 +82,20 @@ record ReservedActors(
 
     private record State(ActiveActor activation, ActiveActors active, ActorStates states) implements FencedState {
 
-        State {
-            // So the deactivation leaves the fence.
-            activation.fence().hasState(true);
-        }
-
         @Override
         public String activationId() {
             return activation.activationId();
         }
 
         @Override
-        public Mono<Boolean> canCreate(String key) {
-            return states.canCreate(activation.key(), key);
+        public Mono<Boolean> canCompare(String key) {
+            return states.canCompare(activation.key(), key);
         }
 
         @Override
-        public Mono<Void> create(String key, List<StateChange> changes) {
-            return states.create(activation, key, changes);
+        public Mono<Void> compareAndWrite(
+                List<StateChange> changes, List<ExpectedValue> expected, Supplier<@Nullable StateValue> fence) {
+            return states.compareAndWrite(activation.key(), changes, expected, fence);
         }
 
         @Override
@@ -90,8 +104,8 @@ record ReservedActors(
         }
 
         @Override
-        public Mono<Void> write(List<StateChange> changes, @Nullable ExpectedValue expected) {
-            return states.changeOrFail(activation, changes, expected);
+        public Mono<Void> write(List<StateChange> changes) {
+            return states.changeOrFail(activation, changes);
         }
 
         @Override
@@ -102,6 +116,7 @@ record ReservedActors(
 
         @Override
         public void holds(long bytes) {
+            activation.fence().hasState(bytes > 0);
             activation.footprint().valueHas("", (int) Math.min(bytes, Integer.MAX_VALUE));
         }
 

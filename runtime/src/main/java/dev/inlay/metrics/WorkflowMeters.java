@@ -20,6 +20,8 @@ final class WorkflowMeters implements WorkflowListener {
     private final Meters.Distribution schedulingLatency;
     private final Meters.Distribution histories;
     private final Meters.Distribution inputs;
+    private final Meters.Count allowed;
+    private final Meters.Count denied;
     private final Meters.Value stuck;
     private final Meters.Value workers;
 
@@ -64,8 +66,19 @@ final class WorkflowMeters implements WorkflowListener {
                 NAMESPACE,
                 WORKFLOW,
                 ACTIVITY);
+        this.allowed = decisions(meters, "allowed");
+        this.denied = decisions(meters, "denied");
         this.stuck = meters.gauge(PREFIX + "stuck", "Workflows that cannot go on, by reason.", NAMESPACE, "reason");
         this.workers = meters.gauge(PREFIX + "workers", "Workers that are connected to this instance.", NAMESPACE);
+    }
+
+    private static Meters.Count decisions(Meters meters, String decision) {
+        return meters.counter(
+                PREFIX + "acl_action_" + decision + "_total",
+                "Calls of other applications that the workflow access policies have " + decision + ".",
+                "src_app_id",
+                "type",
+                "operation");
     }
 
     /** The times of events come from senders, and may be further apart than a long has nanoseconds. */
@@ -102,6 +115,11 @@ final class WorkflowMeters implements WorkflowListener {
         } else {
             inputs.record(ratio, namespace, workflow, activity);
         }
+    }
+
+    @Override
+    public void accessDecided(String caller, String type, String operation, boolean isAllowed) {
+        (isAllowed ? allowed : denied).increment(caller, type, operation);
     }
 
     @Override

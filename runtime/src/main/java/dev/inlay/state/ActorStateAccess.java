@@ -70,7 +70,7 @@ public final class ActorStateAccess {
             ComponentHandle<StateStore> handle = store.find();
             return handle == null
                     ? Mono.error(InlayException.of(ActorError.NO_STATE_STORE))
-                    : handle.whenReady().map(question);
+                    : handle.whenReady().map(ready -> question.apply(component(ready, handle.context())));
         });
     }
 
@@ -82,11 +82,14 @@ public final class ActorStateAccess {
     }
 
     private StateStore component(ComponentClient<StateStore>.ReadyComponent ready) {
-        ComponentContext context = ready.context();
+        return component(ready.component(), ready.context());
+    }
+
+    private StateStore component(StateStore plain, ComponentContext context) {
         ValueCipher cipher = ciphers.of(context).orElse(null);
         return cipher != null && ValueCipher.coversActors(context)
-                ? new EncryptingActorStore(ready.component(), cipher, context.time())
-                : ready.component();
+                ? new EncryptingActorStore(plain, cipher, context.time())
+                : plain;
     }
 
     /** Whether a complete key is that of a fence. */

@@ -1,11 +1,12 @@
 package dev.inlay.state;
 
+import dev.inlay.state.internal.EncryptedValues;
 import dev.inlay.time.TimeSource;
 import java.util.List;
 import reactor.core.publisher.Mono;
 
 /** Encrypts the state of actors. Their fences stay plain, so that the store can compare them. */
-final class EncryptingActorStore extends EncryptingStateStore {
+final class EncryptingActorStore extends EncryptingStateStore implements EncryptedValues {
 
     private final StateStore store;
 
@@ -31,10 +32,6 @@ final class EncryptingActorStore extends EncryptingStateStore {
 
     @Override
     public Mono<Void> transactFenced(String fence, List<StoreOperation> operations, List<ExpectedValue> expected) {
-        // The store cannot compare an encrypted value. It is only expected to detect daprd, which could not read it.
-        List<ExpectedValue> comparable = expected.stream()
-                .filter(each -> each.value() == null || each.key().equals(fence))
-                .toList();
-        return Mono.defer(() -> store.transactFenced(fence, encrypt(operations), comparable));
+        return Mono.defer(() -> store.transactFenced(fence, encrypt(operations), expected));
     }
 }

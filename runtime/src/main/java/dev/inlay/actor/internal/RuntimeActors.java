@@ -6,6 +6,7 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.state.StoredValue;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -18,11 +19,21 @@ public interface RuntimeActors {
     /** Calls a method of an actor, wherever it is. */
     Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request);
 
-    /** The responses to a call of {@link RuntimeHost#stream}, from each instance that has the actor in turn. Never ends, and never fails. */
-    Flux<InvokeResponse> follow(ActorKey actor, InvokeRequest request);
+    /**
+     * The responses to a call of {@link RuntimeHost#stream}, from each instance that has the actor in turn. Never ends, and never fails.
+     *
+     * @param request is asked for each attempt
+     */
+    Flux<InvokeResponse> follow(ActorKey actor, Supplier<InvokeRequest> request);
+
+    /** Whether any instance hosts the type of an actor. Waits while that is not known. */
+    Mono<Boolean> hasHost(ActorKey actor);
 
     /** Whether placement has the actor in this instance. */
     boolean isHere(ActorKey actor);
+
+    /** A number that changes when actors may have moved. */
+    int placementEpoch();
 
     /** Reads values of an actor of this application without activating it. They can change at any time. */
     Mono<Map<String, StoredValue>> peek(ActorKey actor, List<String> keys);

@@ -28,9 +28,12 @@ final class FallbackServices extends HandlerRegistry {
 
     private final MissingFeature missing = new MissingFeature("some newer methods of Dapr's API");
     private final ApiBackend backend;
+    private final int maxSize;
     private volatile @Nullable TaskHubService taskHub;
 
-    FallbackServices(ApiBackend backend) {
+    /** @param maxSize of a request, in bytes */
+    FallbackServices(ApiBackend backend, int maxSize) {
+        this.maxSize = maxSize;
         this.backend = backend;
     }
 
@@ -63,7 +66,7 @@ final class FallbackServices extends HandlerRegistry {
     private TaskHubService taskHub() {
         TaskHubService created = taskHub;
         if (created == null) {
-            created = new TaskHubService(backend);
+            created = new TaskHubService(backend, maxSize);
             taskHub = created;
         }
         return created;

@@ -51,7 +51,7 @@ public final class GrpcApiServer implements ApiServer {
         this.options = builder.options;
         this.appId = builder.backend.app().appId();
         this.loops = builder.loops;
-        this.fallback = new FallbackServices(builder.backend);
+        this.fallback = new FallbackServices(builder.backend, options.maxBodySize());
         this.methods = DaprService.methods(builder.backend);
         this.telemetry = builder.backend.telemetry();
         this.time = builder.time;

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.error.InlayException;
+import dev.inlay.peer.internal.OversizedRequests;
 import dev.inlay.protocol.internal.workflow.CompleteTaskResponse;
 import dev.inlay.protocol.internal.workflow.CreateInstanceResponse;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
@@ -44,6 +45,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -56,9 +58,13 @@ final class TaskHubService {
 
     private final LazyWorkflows block;
     private final UnaryHandlers handlers;
+    private final int maxSize;
     private final Map<String, ServerCallHandler<byte[], byte[]>> methods = new HashMap<>();
 
-    TaskHubService(ApiBackend backend) {
+    /** @param maxSize of a request, in bytes */
+    TaskHubService(ApiBackend backend, int maxSize) {
+        OversizedRequests.enable();
+        this.maxSize = maxSize;
         this.block = backend.client(LazyWorkflows.class);
         this.handlers = new UnaryHandlers(new GrpcErrors(backend.app(), backend.telemetry()));
         add(TaskHubSidecarServiceGrpc.getHelloMethod(), Mono::just);
@@ -117,17 +123,20 @@ final class TaskHubService {
             add(method, response -> Mono.fromRunnable(
                             () -> block.engine().workers().reply(response))
                     .thenReturn(done));
+            watchSize(method, (beginning, size) -> block.engine().workers().refused(beginning.instanceId(), maxSize));
         }
         add(TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(), response -> Mono.fromRunnable(
                         () -> block.engine().workers().reply(response))
                 .thenReturn(done));
+        watchSize(TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(), (beginning, size) -> block.engine()
+                .workers()
+                .refused(beginning.instanceId(), beginning.taskId(), size, maxSize));
+        // At a shutdown the stream ends with OK, unlike in daprd: the SDK for JavaScript reconnects only then.
         Flux<byte[]> items = Flux.defer(() -> block.engine().workers().connect())
                 .map(WorkItem::toByteArray)
                 .onErrorMap(InlayException.class, error -> Status.UNAVAILABLE
                         .withDescription("unable to establish work item stream at this time: " + error.getMessage())
-                        .asRuntimeException())
-                .concatWith(Mono.error(
-                        () -> Status.CANCELLED.withDescription("shutting down").asRuntimeException()));
+                        .asRuntimeException());
         methods.put(
                 TaskHubSidecarServiceGrpc.getGetWorkItemsMethod().getFullMethodName(),
                 ServerCalls.asyncServerStreamingCall(
@@ -139,6 +148,20 @@ final class TaskHubService {
                         () -> call.apply(method.parseRequest(new ByteArrayInputStream(request))))
                 .map(Message::toByteArray)
                 .onErrorMap(error -> Refusal.of(error) != null, TaskHubService::statusOf)));
+    }
+
+    /** Otherwise the workflow would wait for ever for a reply that gRPC has refused. */
+    private void watchSize(MethodDescriptor<?, ?> method, BiConsumer<ReplyBeginning, Long> onRefusal) {
+        ServerCallHandler<byte[], byte[]> handler = Objects.requireNonNull(methods.get(method.getFullMethodName()));
+        methods.put(method.getFullMethodName(), (call, headers) -> {
+            OversizedRequests.watch(maxSize, (bytes, size) -> {
+                ReplyBeginning beginning = ReplyBeginning.read(bytes);
+                if (beginning != null) {
+                    onRefusal.accept(beginning, size);
+                }
+            });
+            return handler.startCall(call, headers);
+        });
     }
 
     private static Throwable statusOf(Throwable error) {

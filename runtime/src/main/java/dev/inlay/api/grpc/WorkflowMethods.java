@@ -1,6 +1,8 @@
 package dev.inlay.api.grpc;
 
 import com.google.protobuf.Empty;
+import com.google.protobuf.StringValue;
+import com.google.protobuf.UnknownFieldSet;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.internal.WorkflowCalls;
 import dev.inlay.protocol.internal.api.DaprGrpc;
@@ -21,6 +23,9 @@ final class WorkflowMethods implements GrpcBlock {
 
     private static final ApiGroup ALPHA = new ApiGroup("workflows", "v1.0-alpha1");
     private static final ApiGroup BETA = new ApiGroup("workflows", "v1.0-beta1");
+
+    /** A field of the metadata that the generated classes of Dapr 1.17 lack. */
+    private static final int ACCESS_POLICIES = 14;
 
     private final LazyWorkflows block;
 
@@ -105,5 +110,14 @@ final class WorkflowMethods implements GrpcBlock {
     @Override
     public void addMetadata(GetMetadataResponse.Builder response) {
         response.setWorkflows(MetadataWorkflows.newBuilder().setConnectedWorkers(block.workers()));
+        for (String name : block.accessPolicies()) {
+            // The message of a policy has only its name, in field 1.
+            UnknownFieldSet.Field policy = UnknownFieldSet.Field.newBuilder()
+                    .addLengthDelimited(StringValue.of(name).toByteString())
+                    .build();
+            response.mergeUnknownFields(UnknownFieldSet.newBuilder()
+                    .addField(ACCESS_POLICIES, policy)
+                    .build());
+        }
     }
 }

@@ -129,5 +129,15 @@ final class WorkflowEndpoints implements HttpBlock {
             json.writeNumberField("connectedWorkers", workers);
             json.writeEndObject();
         }
+        List<String> policies = block.accessPolicies();
+        if (!policies.isEmpty()) {
+            json.writeArrayFieldStart("workflowAccessPolicies");
+            for (String name : policies) {
+                json.writeStartObject();
+                json.writeStringField("name", name);
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+        }
     }
 }

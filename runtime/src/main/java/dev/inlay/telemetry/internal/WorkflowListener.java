@@ -31,6 +31,13 @@ public interface WorkflowListener {
      */
     default void payloadMeasured(String workflow, String activity, double ratio) {}
 
+    /**
+     * The access policies have judged the call of another application.
+     *
+     * @param type {@code workflow} or {@code activity}
+     */
+    default void accessDecided(String caller, String type, String operation, boolean isAllowed) {}
+
     /** @param change 1 or -1 */
     default void stuckWorkflowsChanged(String reason, int change) {}
 

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
 import dev.inlay.actor.ActorTrigger;
@@ -14,10 +13,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Dapr's actor type for activities. Each has a reminder, which ends when the workflow has its result. Thread-safe. */
-final class ActivityHost implements ActorHost {
+final class ActivityHost implements ActorHosts.Streaming {
 
     /** The reminder is retried after that, while the delivery goes on. The workflow may be waiting for a call of this actor. */
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
@@ -35,6 +35,7 @@ final class ActivityHost implements ActorHost {
     private static final Duration SHORT_WAIT = Duration.ofMillis(500);
 
     private final AtomicInteger waiting = new AtomicInteger();
+    private final MovedActivities moved;
     private final Messenger messenger;
     private final Reminders reminders;
     private final LocalActivities activities;
@@ -43,7 +44,13 @@ final class ActivityHost implements ActorHost {
     /** Until the deactivation, so that a reminder that is retried or created again does not run its activity again. */
     private final Map<String, LocalActivities.Execution> executions = new ConcurrentHashMap<>();
 
-    ActivityHost(Messenger messenger, Reminders reminders, LocalActivities activities, TimeSource time) {
+    ActivityHost(
+            Messenger messenger,
+            Reminders reminders,
+            LocalActivities activities,
+            MovedActivities moved,
+            TimeSource time) {
+        this.moved = moved;
         this.messenger = messenger;
         this.reminders = reminders;
         this.activities = activities;
@@ -65,6 +72,11 @@ final class ActivityHost implements ActorHost {
     }
 
     @Override
+    public Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request) {
+        return moved.stream(actor, request);
+    }
+
+    @Override
     public Mono<TriggerResult> trigger(ActorKey actor, ActorTrigger trigger) {
         return Mono.defer(() -> {
                     Activity activity = ActorTypes.activityOf(
@@ -74,17 +86,19 @@ final class ActivityHost implements ActorHost {
                     if (known != null && known.activity().equals(activity)) {
                         return await(actor, known);
                     }
-                    return hasResult(activity)
+                    return hasResult(actor, activity)
                             .filter(isDone -> !isDone)
                             .flatMap(open -> await(actor, activities.run(activity)));
                 })
                 .thenReturn(TriggerResult.CONTINUE);
     }
 
-    /** An instance can die between the delivery of the result and the end of the reminder. */
-    private Mono<Boolean> hasResult(Activity activity) {
+    /** The instance that had the reminder before may still be running the activity, or have died after the delivery of its result. */
+    private Mono<Boolean> hasResult(ActorKey actor, Activity activity) {
         Instant scheduled = Events.instant(activity.task().getTimestamp());
-        return scheduled.plus(FIRST_DELIVERY).isAfter(time.now()) ? Mono.just(false) : messenger.hasResult(activity);
+        return scheduled.plus(FIRST_DELIVERY).isAfter(time.now())
+                ? Mono.just(false)
+                : moved.awaitEnd(actor, DELIVERY_TIMEOUT).then(Mono.defer(() -> messenger.hasResult(activity)));
     }
 
     private Mono<Void> await(ActorKey actor, LocalActivities.Execution execution) {
@@ -106,6 +120,11 @@ final class ActivityHost implements ActorHost {
 
     @Override
     public Mono<Void> deactivate(ActorKey actor) {
-        return Mono.fromRunnable(() -> executions.remove(actor.id()));
+        return Mono.fromRunnable(() -> {
+            LocalActivities.Execution execution = executions.remove(actor.id());
+            if (execution != null && execution.equals(activities.find(execution.activity()))) {
+                moved.announce(actor, execution.delivered());
+            }
+        });
     }
 }

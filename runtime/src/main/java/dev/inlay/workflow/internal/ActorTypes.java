@@ -22,6 +22,11 @@ record ActorTypes(AppIdentity self) {
         return type("", "retentioner");
     }
 
+    /** Inlay's own, for {@link PermitHost}. */
+    String permits() {
+        return type("", "permits");
+    }
+
     private String type(String appId, String kind) {
         return "dapr.internal." + self.namespaceOrDefault() + "." + (appId.isEmpty() ? self.appId() : appId) + "."
                 + kind;
@@ -29,6 +34,10 @@ record ActorTypes(AppIdentity self) {
 
     boolean isOwn(String appId) {
         return appId.isEmpty() || appId.equals(self.appId());
+    }
+
+    boolean isOwn(ActorKey actor) {
+        return actor.type().equals(workflows("")) || actor.type().equals(activities(""));
     }
 
     ActorKey workflow(String instanceId) {

@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
  *   <li>Its name is never used again.
  *   <li>An activation relies only on its own guard, and ends after a write that has failed.
  *   <li>It lets the guard of another activation end only after a fenced write, with its own in place if anything is owed.
- *   <li>The fence of a workflow is never deleted, so a first write that is late finds it.
+ *   <li>That write also stops a late first write of the other activation, even after a purge: see {@link InstanceStore}.
  * </ol>
  *
  * <p>One call at a time.
@@ -22,6 +22,8 @@ import reactor.core.publisher.Mono;
 final class Guard {
 
     static final Duration DELAY = Duration.ofSeconds(10);
+
+    private static final Duration HAND_OVER_DELAY = Duration.ofSeconds(1);
 
     private static final String PREFIX = Reminders.NEW_EVENT + "-guard-";
 
@@ -60,6 +62,14 @@ final class Guard {
         return reminders.create(instanceId, next, time.now().plus(DELAY)).doOnSuccess(done -> name = next);
     }
 
+    /** For an activation that ends with events in the inbox. Lets the next one begin soon; if this fails, it does after the delay. */
+    void handOver() {
+        reminders
+                .create(instanceId, ownPrefix + "last", time.now().plus(HAND_OVER_DELAY))
+                .onErrorComplete()
+                .subscribe();
+    }
+
     /** The reminder ends as soon as its trigger succeeds. */
     void fired(String reminder) {
         if (reminder.equals(name)) {
@@ -67,12 +77,12 @@ final class Guard {
         }
     }
 
-    /** If the deletion fails, the guard fires once without an effect. */
-    void release() {
+    /** Never fails: if the deletion does, the guard fires once without an effect. */
+    Mono<Void> release() {
         String released = name;
-        if (released != null) {
-            name = null;
-            reminders.delete(instanceId, released).onErrorComplete().subscribe();
-        }
+        name = null;
+        return released == null
+                ? Mono.empty()
+                : reminders.delete(instanceId, released).onErrorComplete();
     }
 }

@@ -40,6 +40,7 @@ final class Hindrances {
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private int warnings;
     private boolean isSweepScheduled;
+    private volatile boolean isClosed;
 
     /** The times are monotonic, in nanoseconds. */
     private record Entry(Hindrance hindrance, String description, long since, long renewed, boolean isShown) {}
@@ -69,14 +70,17 @@ final class Hindrances {
 
     synchronized void report(String instanceId, Hindrance hindrance, String description) {
         Entry earlier = entries.get(instanceId);
-        if (earlier == null && entries.size() >= MAX_ENTRIES) {
+        if (isClosed || (earlier == null && entries.size() >= MAX_ENTRIES)) {
             return;
         }
         long now = time.nanoTime();
         boolean isSame = earlier != null && earlier.hindrance() == hindrance;
         long since = earlier != null && isSame ? earlier.since() : now;
         boolean isShown = hindrance != Hindrance.STORE || now - since >= STORE_GRACE.toNanos();
-        String cut = description.substring(0, Math.min(description.length(), MAX_DESCRIPTION));
+        // A line break in a name would begin a line of the log.
+        String cut = description
+                .substring(0, Math.min(description.length(), MAX_DESCRIPTION))
+                .replaceAll("\\p{Cntrl}", " ");
         entries.put(instanceId, new Entry(hindrance, cut, since, now, isShown));
         if (earlier == null || !isSame || earlier.isShown() != isShown) {
             uncount(earlier);
@@ -88,6 +92,15 @@ final class Hindrances {
             }
         }
         scheduleSweep();
+    }
+
+    /** The instance is stopping. What it refuses from now on is left to others, and not stuck. */
+    void close() {
+        isClosed = true;
+    }
+
+    boolean isClosed() {
+        return isClosed;
     }
 
     /** The workflow has gone on. */

@@ -5,53 +5,76 @@ import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.internal.FencedState;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
+import dev.inlay.state.ActorStateAccess;
 import dev.inlay.state.ExpectedValue;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads and writes one workflow for one activation. One call at a time, and none after a failure. */
+/**
+ * Reads and writes one workflow for one activation. One call at a time, and none after a failure.
+ *
+ * <p>Each write expects the metadata that the activation has seen last, and replaces it by a value that never occurs again. So the metadata
+ * is the fence, also against daprd, and a purge leaves no key. Only the first write of a workflow has no metadata to expect. It expects the
+ * actor's fence to be unchanged instead, which is written only when such a write may be late.
+ *
+ * <p>On a store that cannot compare the metadata, the activation claims the fence as other actors do.
+ */
 final class InstanceStore {
 
     private static final int MAX_READS = 10;
+    private static final String FENCE = ActorStateAccess.FENCE;
 
     private final String id;
     private final FencedState state;
     private final Function<List<String>, Mono<Map<String, StoredValue>>> peek;
+    private final AtomicInteger writes = new AtomicInteger();
 
-    /** daprd ignores the fence, but changes the metadata. */
-    private final boolean expectsMetadata;
-
+    private volatile boolean comparesMetadata;
     private volatile @Nullable StateValue metadata;
-    private volatile boolean isUnclaimed;
+    private volatile @Nullable StateValue fence;
 
-    InstanceStore(ActorKey actor, RuntimeActors actors, boolean expectsMetadata) {
+    InstanceStore(ActorKey actor, RuntimeActors actors) {
         this.id = actor.id();
         this.state = actors.stateOf(actor);
         this.peek = keys -> actors.peek(actor, keys);
-        this.expectsMetadata = expectsMetadata;
     }
 
     FencedState state() {
         return state;
     }
 
+    /** Afterwards no earlier activation can continue the workflow. */
     Mono<Instance> load() {
-        return state.canCreate(StateLayout.METADATA).flatMap(isNew -> {
-            isUnclaimed = isNew;
-            return isNew ? Mono.just(new Instance(id)) : read(id, state::read, value -> metadata = value);
+        return state.canCompare(StateLayout.METADATA).flatMap(canCompare -> {
+            comparesMetadata = canCompare;
+            return canCompare
+                    ? peek.apply(List.of(FENCE, StateLayout.METADATA)).flatMap(this::loadAndClaim)
+                    : read(id, state::read, value -> metadata = value);
         });
+    }
+
+    private Mono<Instance> loadAndClaim(Map<String, StoredValue> found) {
+        StoredValue stored = found.get(FENCE);
+        fence = stored == null ? null : stored.value();
+        return found.containsKey(StateLayout.METADATA)
+                ? read(id, peek, value -> metadata = value)
+                        .delayUntil(instance -> instance.hasEnded() ? Mono.empty() : checkFence(false))
+                : Mono.just(new Instance(id));
     }
 
     /** Reads a workflow without activating it. */
@@ -103,9 +126,20 @@ final class InstanceStore {
                                 new IllegalStateException("another instance has changed the workflow '" + id + "'")));
     }
 
-    /** Fails if another activation has the fence. Afterwards no earlier one can write. */
-    Mono<Void> checkFence() {
-        return transact(List.of());
+    /**
+     * Fails if another activation has taken over. Afterwards no earlier one can change the workflow.
+     *
+     * @param stopsCreation whether no earlier one may create it either, now or after a purge
+     */
+    Mono<Void> checkFence(boolean stopsCreation) {
+        return Mono.defer(() -> comparesMetadata && metadata == null && !stopsCreation
+                ? checkCurrent()
+                : transact(List.of(), counts(), stopsCreation));
+    }
+
+    private @Nullable BackendWorkflowStateMetadata counts() {
+        StateValue stored = metadata;
+        return stored == null ? null : StateLayout.metadata(id, stored.bytes());
     }
 
     /** @param before does not have the commit yet */
@@ -114,34 +148,54 @@ final class InstanceStore {
     }
 
     Mono<Void> purge(Instance instance) {
-        return write(StateLayout.purge(instance));
+        return write(StateLayout.purge(instance)).doOnSuccess(done -> state.holds(0));
     }
 
     private Mono<Void> write(StateLayout.Writes writes) {
         List<StateChange> all = writes.all();
-        Runnable written = () -> metadata = writes.metadata();
+        // One change is left for the metadata.
         return state.maxChanges()
-                .flatMap(limit -> all.size() <= limit
-                        ? transact(all).doOnSuccess(done -> written.run())
-                        : inParts(writes.hidden(), limit)
-                                .then(transact(writes.atomic()).doOnSuccess(done -> written.run()))
-                                .then(inParts(writes.obsolete(), limit)));
+                .flatMap(limit -> all.size() < limit
+                        ? transact(all, writes.metadata(), false)
+                        : inParts(writes.hidden(), limit - 1)
+                                .then(Mono.defer(() -> transact(writes.atomic(), writes.metadata(), false)))
+                                .then(inParts(writes.obsolete(), limit - 1)));
     }
 
     private Mono<Void> inParts(List<StateChange> changes, int limit) {
         return Flux.fromIterable(changes)
                 .buffer(limit)
-                .concatMap(this::transact)
+                .concatMap(part -> transact(part, counts(), metadata == null))
                 .then();
     }
 
-    private Mono<Void> transact(List<StateChange> changes) {
-        return Mono.defer(() -> {
-            if (isUnclaimed) {
-                isUnclaimed = false;
-                return state.create(StateLayout.METADATA, changes);
+    /** @param counts the metadata afterwards; null for none */
+    private Mono<Void> transact(
+            List<StateChange> changes, @Nullable BackendWorkflowStateMetadata counts, boolean writesFence) {
+        String writeId = state.activationId() + "/" + writes.incrementAndGet();
+        StateValue before = metadata;
+        StateValue after = counts == null ? null : StateLayout.encode(counts, writeId);
+        List<StateChange> all = new ArrayList<>(changes);
+        if (before != null || after != null) {
+            all.add(new StateChange(StateLayout.METADATA, after, Map.of()));
+        }
+        return (comparesMetadata ? compareAndWrite(all, before, writeId, writesFence) : state.write(all))
+                .doOnSuccess(done -> metadata = after);
+    }
+
+    private Mono<Void> compareAndWrite(
+            List<StateChange> changes, @Nullable StateValue before, String writeId, boolean writesFence) {
+        ExpectedValue unchanged = new ExpectedValue(StateLayout.METADATA, before);
+        List<ExpectedValue> expected =
+                before == null ? List.of(unchanged, new ExpectedValue(FENCE, fence)) : List.of(unchanged);
+        AtomicInteger attempts = new AtomicInteger();
+        return state.compareAndWrite(changes, expected, () -> {
+            // When a policy retries a first write, the earlier attempt can still arrive, even after a purge.
+            if (writesFence || (before == null && attempts.incrementAndGet() > 1)) {
+                fence = StateValue.raw(writeId.getBytes(StandardCharsets.US_ASCII));
+                return fence;
             }
-            return state.write(changes, expectsMetadata ? new ExpectedValue(StateLayout.METADATA, metadata) : null);
+            return null;
         });
     }
 }

@@ -5,7 +5,6 @@ import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockClients;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
-import dev.inlay.component.Resource;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
 
     private final BlockContext context;
     private WorkflowSettings settings;
-    private List<Resource> accessPolicies = List.of();
+    private final AccessPolicies policies = new AccessPolicies();
     private @Nullable BlockClients blocks;
     private volatile @Nullable WorkflowEngine engine;
 
@@ -42,8 +41,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
             BlockClients clients = Objects.requireNonNull(blocks);
             RuntimeActors actors = clients.client(RuntimeActors.class);
             actors.checkAvailable();
-            created = new WorkflowEngine(context, settings, actors, clients.client(ActorRegistry.class));
-            created.access().update(accessPolicies);
+            created = new WorkflowEngine(context, settings, policies, actors, clients.client(ActorRegistry.class));
             engine = created;
         }
         return created;
@@ -53,6 +51,11 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     public int workers() {
         WorkflowEngine created = engine;
         return created == null ? 0 : created.workers().count();
+    }
+
+    /** The names of the access policies that are in force, sorted. */
+    public List<String> accessPolicies() {
+        return policies.inForce().keySet().stream().sorted().toList();
     }
 
     @Override
@@ -67,12 +70,8 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
 
     /** The other settings are those of the Configuration, whose change restarts the runtime. */
     @Override
-    public synchronized void reload(WorkflowBlock.Manifests manifests) {
-        accessPolicies = manifests.accessPolicies();
-        WorkflowEngine created = engine;
-        if (created != null) {
-            created.access().update(accessPolicies);
-        }
+    public void reload(WorkflowBlock.Manifests manifests) {
+        policies.update(manifests.accessPolicies());
     }
 
     @Override

@@ -29,7 +29,7 @@ record Letter(long number, Content content, @Nullable MonoSink<Void> sender) {
     record Purge(boolean force, boolean isWithParent, boolean isByRetention) implements Content {}
 
     /** Is acknowledged if the workflow has the result of this task, and refused otherwise. */
-    record Inquiry(HistoryEvent task) implements Content {}
+    record Inquiry(HistoryEvent task, long generation) implements Content {}
 
     record Fork(BackendWorkflowState state) implements Content {}
 

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
+import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Episode;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** Applies the limits of concurrency, and that of the size of an activity's result. */
@@ -28,42 +28,60 @@ final class LimitedWorker implements Worker {
     private final Limits workflows;
     private final Limits activities;
 
+    /** Work waits in its instance first, so that each instance asks for no more permits than the limit has. */
+    private static final class Limit {
+
+        private final String name;
+        private final int shared;
+        private final @Nullable Limiter here;
+        private final Permits permits;
+
+        /**
+         * @param own for this instance; 0 for none
+         * @param shared for all instances together; 0 for none
+         */
+        Limit(String name, int own, int shared, Permits permits, TimeSource time) {
+            int limit = lower(own, shared);
+            this.name = name;
+            this.shared = shared;
+            this.here = limit == 0 ? null : new Limiter(name, limit, QueueLimit.STANDARD, time.detachedScheduler());
+            this.permits = permits;
+        }
+
+        <T> Mono<T> run(long bytes, Mono<T> task) {
+            return here == null ? task : here.run(bytes, shared == 0 ? task : permits.run(name, shared, task));
+        }
+    }
+
     private static final class Limits {
 
-        private final @Nullable Limiter all;
-        private final Map<String, Limiter> byName = new HashMap<>();
+        private final Limit all;
+        private final Map<String, Limit> byName = new HashMap<>();
 
-        Limits(String kind, int limit, Map<String, Integer> named, TimeSource time) {
-            all = limit == 0 ? null : new Limiter(kind, limit, QueueLimit.STANDARD, time.detachedScheduler());
-            named.forEach((name, each) ->
-                    byName.put(name, new Limiter(name, each, QueueLimit.STANDARD, time.detachedScheduler())));
+        Limits(String kind, int own, int shared, Map<String, Integer> named, Permits permits, TimeSource time) {
+            all = new Limit(kind, own, shared, permits, time);
+            named.forEach((name, each) -> byName.put(name, new Limit(kind + " " + name, 0, each, permits, time)));
         }
 
         boolean applyTo(String name) {
-            return all != null || byName.containsKey(name);
+            return all.here != null || byName.containsKey(name);
         }
 
         /** The permit of the name comes first, so that what waits for it does not hold up other names. */
         <T> Mono<T> run(String name, long bytes, Mono<T> task) {
-            Mono<T> limited = all == null ? task : all.run(bytes, task);
-            Limiter named = byName.get(name);
-            return named == null ? limited : named.run(bytes, limited);
+            Limit named = byName.get(name);
+            return named == null ? all.run(bytes, task) : named.run(bytes, all.run(bytes, task));
         }
     }
 
-    LimitedWorker(Worker worker, WorkflowSettings settings, int maxBodySize, TimeSource time) {
+    LimitedWorker(Worker worker, WorkflowSettings settings, Permits permits, int maxBodySize, TimeSource time) {
         GlobalLimits global = settings.globalLimits();
         this.worker = worker;
         this.maxBodySize = maxBodySize;
         this.workflows = new Limits(
-                "workflows", lower(settings.maxWorkflows(), global.workflows()), global.workflowsByName(), time);
-        this.activities = new Limits("activities", maxActivities(settings), global.activitiesByName(), time);
-        if (!global.equals(GlobalLimits.NONE)) {
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn(
-                            "The Configuration's global and per-name concurrency limits of workflows apply to each instance,"
-                                    + " not to all instances together as in Dapr (cure: divide them by the number of instances)");
-        }
+                "workflows", settings.maxWorkflows(), global.workflows(), global.workflowsByName(), permits, time);
+        this.activities = new Limits(
+                "activities", settings.maxActivities(), global.activities(), global.activitiesByName(), permits, time);
     }
 
     /** 0 stands for no limit. */
@@ -107,12 +125,16 @@ final class LimitedWorker implements Worker {
                 ? reply
                 : reply.toBuilder()
                         .clearResult()
-                        .setFailureDetails(Events.failure(
-                                "PayloadTooLarge",
-                                "the result of the activity has " + size
-                                        + " bytes, and does not fit the max body size of "
-                                        + maxBodySize + " bytes (cure: store it elsewhere and return its key; increase"
-                                        + " --max-body-size or inlay.max-body-size)"))
+                        .setFailureDetails(tooLarge(size, maxBodySize))
                         .build();
+    }
+
+    static TaskFailureDetails tooLarge(long size, int maxBodySize) {
+        return Events.failure(
+                "PayloadTooLarge",
+                "the result of the activity has " + size + " bytes, and does not fit the max body size of "
+                        + maxBodySize
+                        + " bytes (cure: store it elsewhere and return its key; increase --max-body-size or"
+                        + " inlay.max-body-size)");
     }
 }

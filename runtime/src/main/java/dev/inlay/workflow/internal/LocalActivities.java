@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.protocol.internal.workflow.ActivityReport;
+import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Arrival;
@@ -27,8 +28,10 @@ final class LocalActivities {
     /** Deliveries that fail for a shorter time are usual while actors move. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** An activity has no time limit. But a result that gRPC has refused for its size looks the same as one that is yet to come. */
+    /** An activity has no time limit, but one that hangs must not go unnoticed. */
     private static final Duration OVERDUE_AFTER = Duration.ofMinutes(30);
+
+    private static final Duration LATE_DELIVERY = Duration.ofMinutes(1);
 
     private final Worker worker;
     private final Messenger messenger;
@@ -82,7 +85,9 @@ final class LocalActivities {
     synchronized @Nullable Execution find(Activity activity) {
         OfWorkflow all = running.get(activity.instanceId());
         Execution execution = all == null ? null : all.executions.get(key(activity));
-        return execution != null && Reminders.isSame(execution.activity().task(), activity.task()) ? execution : null;
+        return execution != null && Events.isSameActivity(execution.activity().task(), activity.task())
+                ? execution
+                : null;
     }
 
     /**
@@ -121,8 +126,16 @@ final class LocalActivities {
                 activity.instanceId(),
                 Hindrance.NO_REPLY,
                 "the activity '" + activity.task().getTaskScheduled().getName() + "' has not answered for over "
-                        + OVERDUE_AFTER.toMinutes() + " minutes (cure: none if it is that long; otherwise look in the"
-                        + " worker's log for a result above the max body size, and restart the worker)");
+                        + OVERDUE_AFTER.toMinutes()
+                        + " minutes (cure: none if it is that long; otherwise restart the worker)");
+    }
+
+    /** For the reply of a worker that has lost its stream meanwhile. If the workflow does not get it, the activity runs again. */
+    void deliverLate(Activity activity, ActivityResponse reply) {
+        deliver(activity, Events.result(activity.task(), reply, time.now()))
+                .timeout(LATE_DELIVERY, time.scheduler())
+                .onErrorComplete()
+                .subscribe();
     }
 
     private Mono<Void> deliver(Activity activity, HistoryEvent result) {

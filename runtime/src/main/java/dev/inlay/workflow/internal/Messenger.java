@@ -4,6 +4,8 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.error.ActorError;
+import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -115,11 +117,21 @@ final class Messenger {
                 .then();
     }
 
-    /** Whether the workflow is known to have the result of an activity. daprd does not say. Never fails. */
+    /**
+     * Whether the workflow is known to have the result of an activity. daprd does not say. Fails if a workflow of this application cannot
+     * answer now: a reminder is repeated just when actors move, or the store is away.
+     */
     Mono<Boolean> hasResult(Activity activity) {
-        return call(activity.appId(), activity.instanceId(), Protocol.CHECK_RESULT, PROTOBUF, activity.task())
+        MessageHeaders headers = PROTOBUF.toBuilder()
+                .set(Protocol.GENERATION, Long.toString(activity.generation()))
+                .build();
+        return call(activity.appId(), activity.instanceId(), Protocol.CHECK_RESULT, headers, activity.task())
                 .thenReturn(true)
-                .onErrorReturn(false);
+                .onErrorReturn(
+                        error -> !isOwn(activity.appId())
+                                || !isTransient(error)
+                                || String.valueOf(error.getMessage()).contains(Protocol.NO_SUCH_METHOD),
+                        false);
     }
 
     /** Completes when the activity has its reminder. */
@@ -134,7 +146,13 @@ final class Messenger {
     }
 
     private Mono<InvokeResponse> call(ActorKey actor, String method, MessageHeaders headers, Message body) {
-        return Mono.defer(() -> actors.invoke(actor, request(method, headers, body)))
+        Mono<InvokeResponse> call = Mono.defer(() -> actors.invoke(actor, request(method, headers, body)));
+        // The call would wait for a host, and so say only after long why a workflow is stuck.
+        return (types.isOwn(actor)
+                        ? call
+                        : actors.hasHost(actor)
+                                .flatMap(hasHost ->
+                                        hasHost ? call : Mono.error(InlayException.of(ActorError.NO_ADDRESS, actor))))
                 .onErrorMap(PeerFailures::fromPeer);
     }
 
@@ -146,7 +164,7 @@ final class Messenger {
     Flux<WorkflowMetadata> statuses(String instanceId) {
         return Flux.defer(() -> actors.follow(
                         types.workflow(instanceId),
-                        request(Protocol.WAIT_FOR_STATUS, PROTOBUF, Empty.getDefaultInstance())))
+                        () -> request(Protocol.WAIT_FOR_STATUS, PROTOBUF, Empty.getDefaultInstance())))
                 .concatMap(response -> response.body().toBytes(Integer.MAX_VALUE), 0)
                 .map(body -> Protocol.parse(WorkflowMetadata.parser(), body));
     }

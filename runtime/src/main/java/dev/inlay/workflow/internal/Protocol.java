@@ -27,6 +27,9 @@ final class Protocol {
     static final String CHECK_RESULT = "InlayCheckResult";
     static final String REPORT_ACTIVITIES = "InlayReportActivities";
 
+    /** In the failure of daprd for one of the two. */
+    static final String NO_SUCH_METHOD = "no such method";
+
     static final String FORCE = "PurgeForce";
     static final String BY_RETENTION = "PurgeRetentionCall";
 

@@ -116,7 +116,8 @@ final class Reminders {
                                 && rejected.reason() == JobSchedulerException.Reason.EXISTS,
                         exists -> scheduler
                                 .get(key)
-                                .filter(other -> !isSame(taskOf(other.data().value()), task))
+                                .filter(other -> !Events.isSameActivity(
+                                        taskOf(other.data().value()), task))
                                 .flatMap(ofEarlierRun -> scheduler.schedule(job, true)));
     }
 
@@ -128,20 +129,10 @@ final class Reminders {
         return envelope == null ? Protocol.parse(HistoryEvent.parser(), bytes) : envelope.getHistoryEvent();
     }
 
-    /** A step that is repeated gives its activities another time and trace. */
-    static boolean isSame(HistoryEvent one, HistoryEvent other) {
-        return one.getTaskScheduled().toBuilder()
-                .clearParentTraceContext()
-                .build()
-                .equals(other.getTaskScheduled().toBuilder()
-                        .clearParentTraceContext()
-                        .build());
-    }
-
     Mono<Boolean> hasActivity(Run run, HistoryEvent task) {
         return scheduler
                 .get(key(types.activity(run, task), RUN_ACTIVITY))
-                .filter(job -> isSame(taskOf(job.data().value()), task))
+                .filter(job -> Events.isSameActivity(taskOf(job.data().value()), task))
                 .hasElement();
     }
 

@@ -9,6 +9,7 @@ import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -54,8 +55,16 @@ final class RunningStep {
                 isReady = true;
             });
         } else {
-            await(parts.worker().run(episode), onFailure, response -> {
-                step.reply(response, parts.time().now());
+            Mono<Consumer<Instant>> outcome = parts.worker()
+                    .run(episode)
+                    .<Consumer<Instant>>map(response -> now -> step.reply(response, now))
+                    .onErrorResume(
+                            error -> error instanceof HinderedException known
+                                    && known.hindrance() == Hindrance.PAYLOAD_SIZE,
+                            tooLarge -> Mono.just(now ->
+                                    step.stall(StalledReason.PAYLOAD_SIZE_EXCEEDED, ErrorMessages.of(tooLarge), now)));
+            await(outcome, onFailure, apply -> {
+                apply.accept(parts.time().now());
                 start(ahead, onFailure);
             });
         }
@@ -91,8 +100,7 @@ final class RunningStep {
                     Hindrance.NO_REPLY,
                     "its code has not answered for " + waited.toSeconds()
                             + " s (cure: move what blocks into an activity;"
-                            + " look at the limits of concurrency; look in the worker's log for a reply above the max body"
-                            + " size of " + parts.rules().maxBytes() + " bytes; then restart the worker)");
+                            + " look at the limits of concurrency; then restart the worker)");
         }
     }
 
@@ -118,6 +126,11 @@ final class RunningStep {
     /** Whether it can be committed. */
     boolean isReady() {
         return isReady;
+    }
+
+    /** Whether the workflow would be running, if its first step did not wait for obligations that precede the commit. */
+    boolean delaysBeginning() {
+        return parts.writesDaprReminders() && !isReady && step.hasBeginning();
     }
 
     boolean terminates() {

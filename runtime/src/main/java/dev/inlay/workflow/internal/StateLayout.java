@@ -1,9 +1,11 @@
 package dev.inlay.workflow.internal;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.StringValue;
+import com.google.protobuf.UnknownFieldSet;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
@@ -41,20 +43,24 @@ final class StateLayout {
     /** Metadata with more is damaged, and reading its keys would exhaust the heap. */
     private static final int MAX_EVENTS = 1_000_000;
 
+    /** The number of Inlay's own field in the metadata, which daprd skips. */
+    private static final int WRITE_ID = 1_000;
+
     private StateLayout() {}
 
     /**
      * The writes of a commit. A store with small transactions can take them in three parts.
      *
      * @param hidden do not count until the metadata is written
-     * @param atomic end with the metadata
+     * @param atomic are written together with the metadata
      * @param obsolete do not count any more after that
+     * @param metadata null to delete it
      */
     record Writes(
             List<StateChange> hidden,
             List<StateChange> atomic,
             List<StateChange> obsolete,
-            @Nullable StateValue metadata) {
+            @Nullable BackendWorkflowStateMetadata metadata) {
 
         List<StateChange> all() {
             return Stream.of(hidden, atomic, obsolete).flatMap(List::stream).toList();
@@ -91,22 +97,34 @@ final class StateLayout {
                     recent.getTimesCount() == 0 ? null : StateValue.raw(recent.toByteArray()),
                     EXPIRING));
         }
-        StateChange metadata = set(
-                METADATA,
+        return new Writes(
+                hidden,
+                atomic,
+                obsolete,
                 BackendWorkflowStateMetadata.newBuilder()
                         .setGeneration(commit.generation())
                         .setHistoryLength(newHistory)
                         .setInboxLength(commit.inbox().size())
                         .build());
-        atomic.add(metadata);
-        return new Writes(hidden, atomic, obsolete, metadata.value());
+    }
+
+    /** @param writeId is never used again, so no two values are equal */
+    static StateValue encode(BackendWorkflowStateMetadata metadata, String writeId) {
+        UnknownFieldSet.Field id = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFromUtf8(writeId))
+                .build();
+        return StateValue.raw(metadata.toBuilder()
+                .setUnknownFields(
+                        UnknownFieldSet.newBuilder().addField(WRITE_ID, id).build())
+                .build()
+                .toByteArray());
     }
 
     static Writes purge(Instance instance) {
         List<StateChange> obsolete = new ArrayList<>();
         delete(obsolete, HISTORY, 0, instance.history().events().size());
         delete(obsolete, INBOX, 0, instance.inbox().size());
-        List<StateChange> atomic = Stream.of(CUSTOM_STATUS, PROPAGATED_HISTORY, RECENT_EVENTS, METADATA)
+        List<StateChange> atomic = Stream.of(CUSTOM_STATUS, PROPAGATED_HISTORY, RECENT_EVENTS)
                 .map(key -> new StateChange(key, null, Map.of()))
                 .toList();
         return new Writes(List.of(), atomic, obsolete, null);

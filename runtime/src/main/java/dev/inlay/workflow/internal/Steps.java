@@ -100,6 +100,10 @@ final class Steps {
         return running != null && !running.terminates() && !running.isReady() && Step.terminates(pending());
     }
 
+    boolean delayBeginning() {
+        return running != null && running.delaysBeginning();
+    }
+
     boolean isInboxDue() {
         return !instance.get().inbox().isEmpty() && isDue(instance.get().inbox());
     }

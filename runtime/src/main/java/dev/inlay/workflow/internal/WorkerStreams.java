@@ -24,6 +24,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,7 @@ public final class WorkerStreams implements Worker {
 
     private final Map<Key, List<Item>> behindKey = new HashMap<>();
     private final LostItems<Key> lost;
+    private final OrphanedActivities orphans;
 
     /** Keys whose item was answered, while another worker may still answer it, too. Each has the timer that ends the wait. */
     private final Map<Key, Disposable> awaitingEcho = new HashMap<>();
@@ -84,6 +87,10 @@ public final class WorkerStreams implements Worker {
         final Key key;
         final String name;
         final WorkItem message;
+
+        /** Null for a step. */
+        final @Nullable Activity activity;
+
         final MonoSink<Message> caller;
 
         /** The workers that do not know its name. */
@@ -93,7 +100,8 @@ public final class WorkerStreams implements Worker {
 
         @Nullable FluxSink<WorkItem> stream;
 
-        Item(Key key, String name, WorkItem message, MonoSink<Message> caller) {
+        Item(Key key, String name, WorkItem message, @Nullable Activity activity, MonoSink<Message> caller) {
+            this.activity = activity;
             this.name = name;
             this.key = key;
             this.message = message;
@@ -101,8 +109,12 @@ public final class WorkerStreams implements Worker {
         }
     }
 
-    /** @param onChange gets the number of workers */
-    WorkerStreams(IntConsumer onChange, TimeSource time) {
+    /**
+     * @param onChange gets the number of workers
+     * @param onLateReply gets the reply to an activity whose stream has ended, unless it was taken for that of a repetition
+     */
+    WorkerStreams(IntConsumer onChange, BiConsumer<Activity, ActivityResponse> onLateReply, TimeSource time) {
+        this.orphans = new OrphanedActivities(onLateReply);
         this.time = time;
         this.lost = new LostItems<>(time);
         this.onChange = onChange;
@@ -140,6 +152,9 @@ public final class WorkerStreams implements Worker {
                 .filter(item -> item.stream == stream)
                 .toList()) {
             lost.add(unanswered.key);
+            if (unanswered.activity != null) {
+                orphans.add(unanswered.activity, unanswered.message.getCompletionToken());
+            }
             queue.add(unanswered);
             forget(unanswered);
         }
@@ -152,6 +167,7 @@ public final class WorkerStreams implements Worker {
         return run(
                         new Key(episode.run().instanceId(), OF_WORKFLOW),
                         episode.run().name(),
+                        null,
                         item -> item.setWorkflowRequest(WorkflowRequest.newBuilder()
                                 .setInstanceId(episode.run().instanceId())
                                 .setExecutionId(StringValue.of(episode.run().executionId()))
@@ -165,6 +181,7 @@ public final class WorkerStreams implements Worker {
         return run(
                         new Key(activity.instanceId(), activity.task().getEventId()),
                         activity.task().getTaskScheduled().getName(),
+                        activity,
                         item -> item.setActivityRequest(request(activity)))
                 .cast(ActivityResponse.class);
     }
@@ -185,10 +202,11 @@ public final class WorkerStreams implements Worker {
         return task.hasParentTraceContext() ? request.setParentTraceContext(task.getParentTraceContext()) : request;
     }
 
-    private Mono<Message> run(Key key, String name, UnaryOperator<WorkItem.Builder> content) {
+    private Mono<Message> run(
+            Key key, String name, @Nullable Activity activity, UnaryOperator<WorkItem.Builder> content) {
         return Mono.create(caller -> {
             WorkItem.Builder message = WorkItem.newBuilder().setCompletionToken(tokenPrefix + tokens.incrementAndGet());
-            Item item = new Item(key, name, content.apply(message).build(), caller);
+            Item item = new Item(key, name, content.apply(message).build(), activity, caller);
             caller.onCancel(() -> {
                 item.isCancelled = true;
                 serial.execute(() -> cancelled(item));
@@ -202,6 +220,8 @@ public final class WorkerStreams implements Worker {
 
     private void cancelled(Item item) {
         queue.remove(item);
+        behindKey.computeIfPresent(
+                item.key, (key, waiting) -> waiting.remove(item) && waiting.isEmpty() ? null : waiting);
         if (canTrustTokens() && sentByToken.containsKey(item.message.getCompletionToken())) {
             forget(item);
             send();
@@ -220,7 +240,8 @@ public final class WorkerStreams implements Worker {
                     item.caller.error(new HinderedException(
                             Hindrance.WORKER_CRASHES,
                             "workers have disconnected " + lost.count(item.key) + " times while they ran '" + item.name
-                                    + "', so it is retried with a back-off (cure: look for a crash in their log;"
+                                    + "', so it is retried with a back-off (cure: look in their log for a crash, or for a message above"
+                                    + " the limit of their gRPC client;"
                                     + " terminate the workflow)"));
                 } else if (streams.isEmpty()) {
                     item.caller.error(new NoWorkerException());
@@ -270,7 +291,9 @@ public final class WorkerStreams implements Worker {
         serial.execute(() -> {
             Item item = token.isEmpty() ? sentByKey.get(key) : sentByToken.get(token);
             if (item == null || !item.key.equals(key)) {
-                lost.remove(key);
+                if (response instanceof ActivityResponse late && orphans.deliver(late)) {
+                    lost.remove(key);
+                }
                 endEchoWait(key);
                 return;
             }
@@ -284,6 +307,44 @@ public final class WorkerStreams implements Worker {
             send();
             if (!isPassedOn) {
                 item.caller.success(response);
+            }
+        });
+    }
+
+    /**
+     * gRPC has refused the reply to a step for its size, so the workflow stalls.
+     *
+     * @param maxSize the limit, in bytes
+     */
+    public void refused(String instanceId, int maxSize) {
+        // The message has no size, so that a repetition does not add another stall.
+        endRefused(
+                new Key(instanceId, OF_WORKFLOW),
+                caller -> caller.error(new HinderedException(
+                        Hindrance.PAYLOAD_SIZE,
+                        "the reply of the workflow's code, with its result and the inputs of its tasks, exceeds the max body size of "
+                                + maxSize
+                                + " bytes (cure: increase daprd --max-body-size or inlay.max-body-size; for later"
+                                + " workflows, smaller payloads or fewer tasks at a time)")));
+    }
+
+    /** gRPC has refused the reply to an activity for its size, so the activity fails. */
+    public void refused(String instanceId, int taskId, long size, int maxSize) {
+        endRefused(
+                new Key(instanceId, taskId),
+                caller -> caller.success(ActivityResponse.newBuilder()
+                        .setFailureDetails(LimitedWorker.tooLarge(size, maxSize))
+                        .build()));
+    }
+
+    private void endRefused(Key key, Consumer<MonoSink<Message>> outcome) {
+        serial.execute(() -> {
+            Item item = sentByKey.get(key);
+            if (item != null) {
+                lost.remove(key);
+                forget(item);
+                send();
+                outcome.accept(item.caller);
             }
         });
     }

@@ -2,23 +2,18 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.AppIdentity;
-import dev.inlay.component.Fault;
-import dev.inlay.component.Resource;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
+import dev.inlay.telemetry.internal.WorkflowListener;
 import dev.inlay.workflow.internal.AccessPolicy.Operation;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.WorkflowException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,35 +35,19 @@ final class WorkflowAccess {
 
     private final AppIdentity self;
     private final Function<ActorKey, Mono<Instance>> store;
-    private List<Resource> resources = List.of();
-    private volatile Map<String, AccessPolicy> policies = Map.of();
+    private final AccessPolicies policies;
+    private final WorkflowListener listener;
 
     /** @param store reads a workflow without activating it */
-    WorkflowAccess(AppIdentity self, Function<ActorKey, Mono<Instance>> store) {
+    WorkflowAccess(
+            AppIdentity self,
+            AccessPolicies policies,
+            Function<ActorKey, Mono<Instance>> store,
+            WorkflowListener listener) {
         this.self = self;
+        this.policies = policies;
         this.store = store;
-    }
-
-    /** As in Dapr, an invalid policy is skipped, and its last valid version stays in force. */
-    synchronized void update(List<Resource> changed) {
-        if (changed.equals(resources)) {
-            return;
-        }
-        resources = changed;
-        Map<String, AccessPolicy> valid = new HashMap<>();
-        for (Resource resource : changed) {
-            List<Fault> faults = new ArrayList<>();
-            AccessPolicy policy = new AccessPolicy(resource, faults);
-            if (!faults.isEmpty()) {
-                LOG.error("WorkflowAccessPolicy \"{}\" failed validation, skipping: {}", resource.name(), faults);
-                policy = policies.get(resource.name());
-            }
-            if (policy != null) {
-                valid.put(resource.name(), policy);
-            }
-        }
-        policies = Map.copyOf(valid);
-        LOG.info("Loaded {} workflow access policy resource(s)", valid.size());
+        this.listener = listener;
     }
 
     static boolean isDenial(Throwable error) {
@@ -82,7 +61,7 @@ final class WorkflowAccess {
 
     /** Only this application may pass on its reminders, because they can hold results. */
     void checkReminderFrom(@Nullable AppIdentity sender) {
-        if (!policies.isEmpty() && !appIdOf(sender).equals(self.appId())) {
+        if (!policies.inForce().isEmpty() && !appIdOf(sender).equals(self.appId())) {
             throw denial("app '" + appIdOf(sender) + "' cannot deliver a reminder");
         }
     }
@@ -99,7 +78,7 @@ final class WorkflowAccess {
 
     /** Fails if a call is denied. False if it is to be acknowledged without an effect. */
     Mono<Boolean> admits(ActorKey actor, InvokeRequest request) {
-        Collection<AccessPolicy> current = policies.values();
+        Collection<AccessPolicy> current = policies.inForce().values();
         return current.isEmpty()
                 ? Mono.just(true)
                 : Mono.defer(() -> {
@@ -186,6 +165,7 @@ final class WorkflowAccess {
         }
 
         private Mono<Boolean> forbidden() {
+            listener.accessDecided(caller, "workflow", "invoke", false);
             return Mono.error(denial("app '" + caller + "' cannot invoke method '" + request.method() + "'"));
         }
 
@@ -196,11 +176,18 @@ final class WorkflowAccess {
         }
 
         private boolean require(Operation operation, String name) {
-            if (inForce.stream().anyMatch(policy -> policy.allows(caller, operation, name))) {
+            boolean isAllowed = inForce.stream().anyMatch(policy -> policy.allows(caller, operation, name));
+            boolean isActivity = operation == Operation.RUN_ACTIVITY;
+            listener.accessDecided(
+                    caller,
+                    isActivity ? "activity" : "workflow",
+                    (isActivity ? Operation.SCHEDULE : operation).toString(),
+                    isAllowed);
+            if (isAllowed) {
                 return true;
             }
             throw denial("app '" + caller + "' "
-                    + (operation == Operation.RUN_ACTIVITY
+                    + (isActivity
                             ? "schedule on activity '" + name + "'"
                             : "operation '" + operation + "' on workflow '" + name + "' (instance '" + actor.id()
                                     + "')"));

@@ -69,12 +69,15 @@ final class WorkflowActor {
     private boolean isLoaded;
     private boolean isBusy;
 
+    /** A reminder of daprd has found nothing to do, and nothing has happened since. */
+    private boolean isWokenInVain;
+
     private volatile @Nullable WorkflowMetadata status;
 
     WorkflowActor(ActorKey key, RuntimeActors actors, Parts parts) {
         this.parts = parts;
         this.time = parts.time();
-        this.store = new InstanceStore(key, actors, parts.writesDaprReminders());
+        this.store = new InstanceStore(key, actors);
         this.guard = new Guard(key.id(), store.state().activationId(), parts.reminders(), time);
         this.reports = new ActivityReports(time);
         this.debts = new Debts(
@@ -112,7 +115,12 @@ final class WorkflowActor {
 
     /** What is owed stays with the guard. */
     void deactivate() {
-        execute(() -> end(Refusal.RETRY.exception()));
+        execute(() -> {
+            if (ending == null && steps.isInboxDue() && instance.history().stall() == null) {
+                guard.handOver();
+            }
+            end(Refusal.RETRY.exception());
+        });
     }
 
     private void execute(Runnable task) {
@@ -172,6 +180,8 @@ final class WorkflowActor {
                     Commit.store(instance, events),
                     events.size(),
                     ledger.ofInbox(instance, events, instance.generation()));
+        } else if (step != null && patience.isOver() && step.delaysBeginning()) {
+            write(step.step().beginning(), 0, List.of());
         } else if (mailbox.needsVerification()) {
             whileBusy(store.checkCurrent(), true, nothing -> {});
         } else {
@@ -186,7 +196,7 @@ final class WorkflowActor {
     }
 
     private boolean hasWaiting() {
-        return mailbox.hasWaiting() || steps.delayTermination();
+        return mailbox.hasWaiting() || steps.delayTermination() || steps.delayBeginning();
     }
 
     private void read(Letter letter) {
@@ -200,7 +210,11 @@ final class WorkflowActor {
             } else if (letter.content() instanceof Letter.Fork fork) {
                 fork(letter, fork.state());
             } else if (letter.content() instanceof Letter.Inquiry inquiry) {
-                mailbox.answer(letter, instance.hasResultOf(inquiry.task()) ? null : Refusal.NOT_COMPLETED.exception());
+                mailbox.answer(
+                        letter,
+                        instance.hasResultOf(inquiry.task(), inquiry.generation())
+                                ? null
+                                : Refusal.NOT_COMPLETED.exception());
             }
         } catch (WorkflowException refusal) {
             mailbox.answer(letter, refusal);
@@ -241,10 +255,11 @@ final class WorkflowActor {
         // daprd has fulfilled its obligations before its commit.
         boolean inherits = !isOwn && Guard.isGuard(reminder);
         List<Obligation> inherited = inherits ? ledger.inherited(instance) : List.of();
+        isWokenInVain = !Guard.isGuard(reminder) && instance.inbox().isEmpty();
         boolean inheritsRow = inherits && indexRow.isIndexed();
         boolean isOwing = isOwing() || inheritsRow || inherited.stream().anyMatch(Obligation::needsGuard);
         Mono<Void> guarded = isOwing ? guard.ensure() : Mono.empty();
-        whileBusy(letter, isOwn ? guarded : guarded.then(store.checkFence()), !isOwn, () -> {
+        whileBusy(letter, isOwn ? guarded : guarded.then(store.checkFence(inherits)), !isOwn, () -> {
             inherited.forEach(each -> debts.add(each, true));
             if (inheritsRow) {
                 indexRow.inherit();
@@ -271,8 +286,8 @@ final class WorkflowActor {
                 .deleteAll(run, instance.history().openTasks().toList(), !purge.isByRetention())
                 .onErrorComplete();
         Mono<Void> guarded = indexRow.isIndexed() ? guard.ensure() : Mono.empty();
-        whileBusy(letter, guarded.then(store.purge(instance)).then(cleanUp).then(indexRow.remove()), true, () -> {
-            guard.release();
+        Mono<Void> purged = guarded.then(store.purge(instance)).then(cleanUp).then(indexRow.remove());
+        whileBusy(letter, purged.then(Mono.defer(guard::release)), true, () -> {
             parts.hindrances().clear(instance.id());
             end(Refusal.RETRY.exception());
         });
@@ -280,7 +295,8 @@ final class WorkflowActor {
 
     private void fork(Letter letter, BackendWorkflowState fork) {
         if (instance.exists()) {
-            throw Refusal.EXISTS.exception("workflow '" + instance.id() + "' has already been created: it ", null);
+            throw new WorkflowException(
+                    Refusal.EXISTS, "workflow '" + instance.id() + "' has already been created", null);
         } else if (mailbox.hasAccepted()) {
             mailbox.hold(letter);
             return;
@@ -314,6 +330,7 @@ final class WorkflowActor {
     }
 
     private void committed(Commit commit, int letters, List<Obligation> owed) {
+        isWokenInVain = false;
         boolean isNew = instance.run() == null;
         boolean changesRow = indexRow.followsFrom(instance, commit);
         List<Obligation> deletions = ledger.apply(instance, commit);
@@ -362,9 +379,9 @@ final class WorkflowActor {
         // The result of a task that runs elsewhere will soon need the guard again, so it is left to expire.
         if (guard.exists()
                 && (instance.hasEnded() || instance.history().openTasks().allMatch(HistoryEvent::hasTimerCreated))) {
-            guard.release();
+            guard.release().subscribe();
         }
-        if ((instance.hasEnded() || !instance.exists()) && debts.isEmpty() && mailbox.isEmpty()) {
+        if ((instance.hasEnded() || !instance.exists() || isWokenInVain) && debts.isEmpty() && mailbox.isEmpty()) {
             store.state().end();
         }
     }

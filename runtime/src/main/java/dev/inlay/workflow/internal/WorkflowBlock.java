@@ -12,7 +12,7 @@ import java.util.Set;
 /** The building block for workflows. The engine is created at its first use, so other applications do not load it. */
 public final class WorkflowBlock implements BuildingBlock<WorkflowBlock.Manifests> {
 
-    /** What the manifests say about workflows. The engine reads the access policies. */
+    /** What the manifests say about workflows. */
     public record Manifests(WorkflowSettings settings, List<Resource> accessPolicies) {}
 
     @Override

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.actor.ActorHost;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.ActorMethodNotFoundException;
 import dev.inlay.actor.ActorTrigger;
@@ -29,7 +28,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Translates calls and reminders of Dapr's actor type for workflows into letters. Thread-safe. */
-final class WorkflowHost implements ActorHost {
+final class WorkflowHost implements ActorHosts.Streaming {
 
     /** By these reminders, daprd delivers the event in their data. */
     private static final List<String> WITH_EVENT = List.of(Reminders.RESULT, "cascade-terminate");
@@ -70,9 +69,13 @@ final class WorkflowHost implements ActorHost {
     }
 
     /** The current status if there is one, and each later one up to the end. Holds no activation. */
-    Flux<InvokeResponse> statuses(String instanceId) {
+    @Override
+    public Flux<InvokeResponse> stream(ActorKey key, InvokeRequest request) {
+        if (!request.method().equals(Protocol.WAIT_FOR_STATUS)) {
+            return Flux.error(new ActorMethodNotFoundException(key, request.method()));
+        }
         return client.get()
-                .localStatuses(instanceId)
+                .localStatuses(key.id())
                 .takeUntil(Workflows::hasEnded)
                 .onBackpressureLatest()
                 .map(Protocol::typedResponse);
@@ -93,7 +96,9 @@ final class WorkflowHost implements ActorHost {
                 case Protocol.RERUN ->
                     send(actor, new Letter.Fork(Protocol.parse(BackendWorkflowState.parser(), request)));
                 case Protocol.CHECK_RESULT ->
-                    send(actor, new Letter.Inquiry(Protocol.parse(HistoryEvent.parser(), request)));
+                    send(
+                            actor,
+                            new Letter.Inquiry(Protocol.parse(HistoryEvent.parser(), request), generation(request)));
                 case Protocol.PURGE ->
                     send(actor, new Letter.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION)));
                 case Protocol.PURGE_TREE ->
@@ -138,11 +143,16 @@ final class WorkflowHost implements ActorHost {
         if (event.hasExecutionStarted()) {
             throw Refusal.INVALID.exception("a workflow cannot be started by an event: ", null);
         }
-        String generation = request.headers().first(Protocol.GENERATION);
         return new Letter.Event(new Arrival(
                 event,
-                generation == null ? 0 : Long.parseLong(generation),
+                generation(request),
                 Objects.requireNonNullElse(request.headers().first(Protocol.EXECUTION_ID), "")));
+    }
+
+    /** 0 if the sender does not say. */
+    private static long generation(InvokeRequest request) {
+        String generation = request.headers().first(Protocol.GENERATION);
+        return generation == null ? 0 : Long.parseLong(generation);
     }
 
     @Override

@@ -71,7 +71,7 @@ final class WorkflowObserver {
                     request.getParentTraceContext().getTraceParent().isEmpty()
                             ? WorkflowSpans.context(
                                     current.first(WorkflowSpans.TRACE_PARENT), current.first(WorkflowSpans.TRACE_STATE))
-                            : request.getParentTraceContext();
+                            : WorkflowSpans.withTraceParent(request.getParentTraceContext());
             return Mono.using(
                     () -> spans.start(caller, request.getName(), request.getInstanceId(), time.now()),
                     span -> {

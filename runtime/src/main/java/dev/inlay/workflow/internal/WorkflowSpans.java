@@ -121,6 +121,16 @@ record WorkflowSpans(Propagator propagator) {
         return (state == null ? context : context.setTraceState(StringValue.of(state))).build();
     }
 
+    /** Dapr's SDK for Go sends the ids of trace and span in two fields, instead of a trace parent. */
+    static TraceContext withTraceParent(TraceContext context) {
+        return context.getTraceParent().contains("-") || context.getSpanID().isEmpty()
+                ? context
+                : context.toBuilder()
+                        .setTraceParent("00-" + context.getTraceParent() + "-" + context.getSpanID() + "-01")
+                        .clearSpanID()
+                        .build();
+    }
+
     static void fail(Span span, TaskFailureDetails failure) {
         span.error(new TaskFailure(failure.getErrorMessage()));
     }

@@ -55,6 +55,7 @@ public final class Workflows {
     private final ActorTypes types;
     private final Messenger messenger;
     private final WorkflowHost host;
+    private final Hosting hosting;
     private final StatusWatchers watchers;
     private final WorkflowObserver observer;
     private final TimeSource time;
@@ -65,6 +66,7 @@ public final class Workflows {
             ActorTypes types,
             Messenger messenger,
             WorkflowHost host,
+            Hosting hosting,
             StatusWatchers watchers,
             WorkflowObserver observer,
             TimeSource time) {
@@ -72,6 +74,7 @@ public final class Workflows {
         this.types = types;
         this.messenger = messenger;
         this.host = host;
+        this.hosting = hosting;
         this.watchers = watchers;
         this.observer = observer;
         this.time = time;
@@ -131,8 +134,10 @@ public final class Workflows {
         return deliver(instanceId, builder -> builder.setExecutionResumed(event));
     }
 
+    /** Needs no worker. */
     public Mono<Void> terminate(String instanceId, ExecutionTerminatedEvent event) {
-        return deliver(instanceId, builder -> builder.setExecutionTerminated(event));
+        return hosting.evenWithoutWorker(
+                types.workflow(instanceId), deliver(instanceId, builder -> builder.setExecutionTerminated(event)));
     }
 
     private Mono<Void> deliver(String instanceId, UnaryOperator<HistoryEvent.Builder> content) {
@@ -149,7 +154,7 @@ public final class Workflows {
     }
 
     /**
-     * Deletes a workflow. Returns the number of workflows that were deleted.
+     * Deletes a workflow, which needs no worker. Returns the number of workflows that were deleted.
      *
      * @param force terminates a workflow that has not ended, instead of refusing
      */
@@ -168,8 +173,8 @@ public final class Workflows {
                 .doOnSubscribe(subscription -> attempts.incrementAndGet())
                 // The reply to an earlier attempt may have been lost.
                 .onErrorComplete(error -> attempts.get() > 1 && Refusal.of(error) == Refusal.NOT_FOUND);
-        return observer.operation(WorkflowObserver.PURGE, ended.then(children).flatMap(count -> patiently(own)
-                .thenReturn(count + 1)));
+        Mono<Integer> all = ended.then(children).flatMap(count -> patiently(own).thenReturn(count + 1));
+        return observer.operation(WorkflowObserver.PURGE, hosting.evenWithoutWorker(types.workflow(instanceId), all));
     }
 
     Mono<Integer> purgeChildren(String instanceId, boolean force) {

@@ -52,15 +52,15 @@ class AccessPolicyTests {
         Map<String, Object> rule = Map.of(
                 "callers", List.of(Map.of("appID", "shop")),
                 "workflows", List.of(Map.of("name", pattern, "operations", List.of(operations))));
-        host.engine
-                .access()
-                .update(List.of(new Resource(
+        host.workflows.reload(new WorkflowBlock.Manifests(
+                lab.settings,
+                List.of(new Resource(
                         ResourceKind.WORKFLOW_ACCESS_POLICY,
                         "policy",
                         "",
                         List.of(),
                         Map.of("spec", Map.of("rules", List.of(rule))),
-                        ResourceSource.of("test"))));
+                        ResourceSource.of("test")))));
     }
 
     private static InvokeRequest request(AppIdentity caller, String method, Message body) {

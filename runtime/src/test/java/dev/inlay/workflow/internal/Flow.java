@@ -13,6 +13,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Events;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -86,7 +87,10 @@ final class Flow {
         } catch (Stop waitsOrContinues) {
             // The actions so far are the reply.
         }
-        return flow.response.build();
+        // Their order means nothing.
+        List<WorkflowAction> actions = new ArrayList<>(flow.response.getActionsList());
+        Collections.reverse(actions);
+        return flow.response.clearActions().addAllActions(actions).build();
     }
 
     private CompleteWorkflowAction.Builder end(OrchestrationStatus status) {

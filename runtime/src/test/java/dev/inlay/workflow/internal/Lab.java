@@ -19,7 +19,6 @@ import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.scheduler.DueJob;
-import dev.inlay.state.ActorStateAccess;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Events;
@@ -257,10 +256,8 @@ final class Lab {
         return end.getOutput().getValue();
     }
 
-    /** Without the fences, which expire. */
     List<String> keys() {
         return store.values.keySet().stream()
-                .filter(key -> !ActorStateAccess.isFence(key))
                 .map(key -> key.split("\\|\\|", 3)[2])
                 .toList();
     }

@@ -34,6 +34,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
 
     final Faults network;
     final LabPlacement placement;
+    final LazyWorkflows workflows;
     final WorkflowEngine engine;
     JobHandler reminders;
 
@@ -71,7 +72,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
                 lab.maxBodySize);
         this.actors = new ActorBlock().create(context, NoSettings.INSTANCE);
         actors.startInbound().subscribe();
-        LazyWorkflows workflows = new LazyWorkflows(context, settings);
+        this.workflows = new LazyWorkflows(context, settings);
         workflows.connect(this);
         this.engine = workflows.engine();
     }

@@ -19,6 +19,9 @@ final class LabPlacement implements Placement {
     private int epoch;
     private int moves;
 
+    /** Null if all instances always host all types; otherwise whether this one does. */
+    Boolean hasHosts;
+
     LabPlacement(int self, int instances, int table) {
         this.self = self;
         this.instances = instances;
@@ -54,20 +57,24 @@ final class LabPlacement implements Placement {
 
     @Override
     public Mono<Void> host(Set<String> types) {
+        if (hasHosts != null) {
+            hasHosts = !types.isEmpty();
+            signalChange();
+        }
         hosted = types.isEmpty() ? hosted : types;
         return Mono.empty();
     }
 
     @Override
     public ActorLocation find(String type, String id) {
-        return moves > 0
+        return moves > 0 || Boolean.FALSE.equals(hasHosts)
                 ? null
                 : new ActorLocation(new PeerAddress("instance", owner(id)), Lab.APP.appId(), owner(id) == self);
     }
 
     @Override
     public Mono<ActorLocation> locate(String type, String id) {
-        return Mono.defer(() -> moves > 0 ? nextChange().then(locate(type, id)) : Mono.just(find(type, id)));
+        return Mono.defer(() -> moves > 0 ? nextChange().then(locate(type, id)) : Mono.justOrEmpty(find(type, id)));
     }
 
     @Override

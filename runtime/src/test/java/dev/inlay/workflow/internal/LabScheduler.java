@@ -38,6 +38,9 @@ final class LabScheduler {
     /** These are acknowledged, but not stored. */
     Predicate<Job> isIgnored = job -> false;
 
+    /** How late each reminder is. */
+    Duration delay = Duration.ZERO;
+
     int writes;
     boolean isDown;
 
@@ -62,11 +65,12 @@ final class LabScheduler {
         }
         writes++;
         jobs.put(job.key(), job);
-        fireAfter(job, Duration.between(time.now(), Instant.parse(job.dueTime())));
+        fireAfter(
+                job, Duration.between(time.now(), Instant.parse(job.dueTime())).plus(delay));
     }
 
     @SuppressWarnings("ReferenceEquality") // A job that was replaced by an equal one is another job.
-    private void fireAfter(Job job, Duration delay) {
+    private void fireAfter(Job job, Duration wait) {
         clock.schedule(
                 () -> {
                     if (jobs.get(job.key()) == job) {
@@ -79,7 +83,7 @@ final class LabScheduler {
                                 });
                     }
                 },
-                Math.max(0, delay.toNanos()),
+                Math.max(0, wait.toNanos()),
                 TimeUnit.NANOSECONDS);
     }
 

@@ -4,6 +4,7 @@ import static dev.inlay.protocol.internal.workflow.OrchestrationStatus.ORCHESTRA
 import static dev.inlay.protocol.internal.workflow.OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING;
 import static dev.inlay.protocol.internal.workflow.OrchestrationStatus.ORCHESTRATION_STATUS_STALLED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import com.google.protobuf.Message;
@@ -11,7 +12,9 @@ import com.google.protobuf.StringValue;
 import dev.inlay.component.LogLines;
 import dev.inlay.metrics.DaprMetrics;
 import dev.inlay.metrics.MetricSettings;
+import dev.inlay.protocol.internal.workflow.ExecutionSuspendedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.telemetry.Telemetry;
@@ -128,7 +131,7 @@ class StuckWorkflowTests {
             lab.pass(MINUTE);
 
             assertThat(lab.output("b")).isEqualTo("x");
-            assertStuck("a", "no_reply", "max body size of " + Lab.MAX_BODY_SIZE);
+            assertStuck("a", "no_reply", "move what blocks into an activity");
             terminate("a");
             assertNoneStuck("a");
         }
@@ -143,6 +146,8 @@ class StuckWorkflowTests {
                     })));
 
             lab.start("remote", "a", "");
+            lab.pass(Duration.ofSeconds(3));
+            assertThat(lab.status("a").getRuntimeStatus()).isEqualTo(OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING);
             lab.pass(Duration.ofMinutes(10));
 
             assertStuck("a", "delivery", "run activity in the application 'absent'");
@@ -211,6 +216,17 @@ class StuckWorkflowTests {
             lab.maxBodySize *= 4;
             lab.killAll();
             assertThat(lab.output("a")).isEqualTo("" + Lab.MAX_BODY_SIZE);
+        }
+
+        @Test
+        void aStalledWorkflowIsNotSuspended() {
+            lab.workflows.put("large", flow -> flow.call("echo", "x".repeat(Lab.MAX_BODY_SIZE)));
+            lab.start("large", "a", "");
+            lab.pass(MINUTE);
+
+            assertThatThrownBy(
+                            () -> lab.result(lab.client().suspend("a", ExecutionSuspendedEvent.getDefaultInstance())))
+                    .hasMessageEndingWith("workflow is stalled");
         }
 
         @Test

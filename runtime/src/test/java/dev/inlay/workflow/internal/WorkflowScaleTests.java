@@ -159,17 +159,46 @@ class WorkflowScaleTests {
 
     @Test
     void theLimitOfANameHoldsUpNoOtherName() {
-        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
-            GlobalLimits limits = new GlobalLimits(0, 3, Map.of(), Map.of("slow", 2));
-            Lab lab = lab(1, new WorkflowSettings(true, 0, 0, Map.of(), limits));
+        GlobalLimits limits = new GlobalLimits(0, 3, Map.of(), Map.of("slow", 2));
+        Lab lab = lab(3, new WorkflowSettings(true, 0, 0, Map.of(), limits));
 
-            startAll(lab, 5, "call", "slow");
-            lab.pass(Duration.ofSeconds(5));
+        startAll(lab, 9, "call", "slow");
+        lab.pass(Duration.ofSeconds(5));
 
-            assertThat(lab.activities).hasSize(2);
-            assertThat(timeToEnd(lab, "call", "echo")).isLessThan(Duration.ofSeconds(1));
-            IntStream.range(0, 5).forEach(number -> lab.output("w" + number));
-            assertThat(log.at(Level.WARN)).anyMatch(line -> line.contains("apply to each instance"));
+        assertThat(lab.activities).hasSize(2);
+        assertThat(timeToEnd(lab, "call", "echo")).isLessThan(Duration.ofSeconds(1));
+        IntStream.range(0, 9).forEach(number -> lab.output("w" + number));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGlobalLimitHoldsForAllInstancesWhileActorsMove(boolean writesDaprReminders) {
+        GlobalLimits limits = new GlobalLimits(2, 2, Map.of(), Map.of());
+        Lab lab = lab(3, new WorkflowSettings(writesDaprReminders, 0, 0, Map.of(), limits));
+        startAll(lab, 9, "call", "slow");
+
+        for (int move = 0; move < 4; move++) {
+            lab.pass(Duration.ofSeconds(12));
+            lab.moveAll(Duration.ofMillis(100));
         }
+        lab.pass(Duration.ofSeconds(5));
+
+        assertThat(lab.activities).hasSize(2);
+        lab.pass(Duration.ofSeconds(20));
+        assertThat(lab.activities).hasSize(4);
+        IntStream.range(0, 9).forEach(number -> lab.output("w" + number));
+        assertThat(lab.activities).hasSize(9);
+    }
+
+    @Test
+    void theLimitOfStepsHoldsForAllInstances() {
+        Lab lab = lab(3, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(2, 0, Map.of(), Map.of())));
+        lab.stepTime = Duration.ofSeconds(20);
+
+        startAll(lab, 9, "call", "echo");
+        lab.pass(Duration.ofSeconds(10));
+
+        assertThat(lab.episodes).isEqualTo(2);
+        IntStream.range(0, 9).forEach(number -> lab.output("w" + number));
     }
 }

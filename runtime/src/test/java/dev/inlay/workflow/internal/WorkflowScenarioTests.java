@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.actor.RawActorClient;
+import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionSuspendedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
@@ -48,20 +49,6 @@ class WorkflowScenarioTests {
             lab.pass(MINUTE);
             assertThat(lab.store.writes).isEqualTo(6);
             assertThat(lab.scheduler.writes).isEqualTo(2);
-        }
-
-        @Test
-        void aLongActivityRunsOnceWhileItsWorkflowMoves() {
-            lab.workflows.put("long", flow -> flow.call("slow", "x"));
-            lab.start("long", "a", "");
-
-            for (int move = 0; move < 4; move++) {
-                lab.pass(Duration.ofSeconds(13));
-                lab.moveAll(Duration.ZERO);
-            }
-
-            assertThat(lab.output("a")).isEqualTo("x");
-            assertThat(lab.activities).containsExactly("x");
         }
 
         @Test
@@ -137,6 +124,70 @@ class WorkflowScenarioTests {
             });
             lab.workflows.put("wait", flow -> flow.event("go"));
             lab.workflows.put("parent", flow -> flow.join(flow.child("wait", flow.input(), "")));
+        }
+
+        @Test
+        void aLongActivityRunsOnceWhileItsWorkflowMoves() {
+            lab.workflows.put("long", flow -> flow.call("slow", "x"));
+            lab.start("long", "a", "");
+
+            for (int move = 0; move < 4; move++) {
+                lab.pass(Duration.ofSeconds(13));
+                lab.moveAll(Duration.ZERO);
+            }
+
+            assertThat(lab.output("a")).isEqualTo("x");
+            assertThat(lab.activities).containsExactly("x");
+        }
+
+        @Test
+        void activitiesThatNobodyWaitsForRun() {
+            lab.workflows.put("forget", flow -> {
+                IntStream.range(0, 30).forEach(number -> flow.activity("echo", "" + number));
+                return "";
+            });
+            lab.scheduler.delay = Duration.ofSeconds(1);
+
+            lab.start("forget", "a", "");
+            lab.pass(Duration.ofSeconds(4));
+
+            assertThat(lab.activities).hasSize(30).doesNotHaveDuplicates();
+        }
+
+        @Test
+        void theReplyOfAWorkerThatHasLostItsStreamCounts() {
+            lab.workflows.put("long", flow -> flow.call("slow", "x"));
+            lab.start("long", "a", "");
+            lab.pass(Duration.ofSeconds(5));
+
+            lab.workers.forEach(Disposable::dispose);
+            lab.pass(Duration.ofSeconds(1));
+            ActivityResponse reply = ActivityResponse.newBuilder()
+                    .setInstanceId("a")
+                    .setResult(StringValue.of("late"))
+                    .build();
+            for (LabInstance instance : lab.instances) {
+                instance.engine.workers().reply(reply);
+                instance.connectWorker();
+            }
+
+            assertThat(lab.output("a")).isEqualTo("late");
+        }
+
+        @Test
+        void aWorkflowIsTerminatedAndPurgedWithoutAWorker() {
+            lab.start("wait", "a", "");
+            lab.pass(MINUTE);
+            lab.workers.forEach(Disposable::dispose);
+            lab.pass(MINUTE);
+            LabInstance host = lab.instances.get(lab.instances.get(0).placement.owner("a"));
+            host.placement.hasHosts = false;
+
+            assertThat(lab.result(host.engine.client().purge("a", true, true))).isOne();
+
+            lab.pass(MINUTE);
+            assertThat(lab.keys()).isEmpty();
+            assertThat(host.placement.hasHosts).isFalse();
         }
 
         private void terminate(String id, boolean isRecursive) {

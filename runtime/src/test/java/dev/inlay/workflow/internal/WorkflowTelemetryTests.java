@@ -8,6 +8,7 @@ import brave.handler.SpanHandler;
 import brave.propagation.TraceContext;
 import dev.inlay.metrics.DaprMetrics;
 import dev.inlay.metrics.MetricSettings;
+import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.telemetry.ObservedTelemetry;
 import dev.inlay.telemetry.Telemetry;
 import io.micrometer.observation.ObservationRegistry;
@@ -75,6 +76,18 @@ class WorkflowTelemetryTests {
         MutableSpan run = spans.get(3);
         assertThat(run.tag("durabletask.runtime_status")).isEqualTo("COMPLETED");
         assertThat((run.finishTimestamp() - run.startTimestamp()) / 1_000_000).isEqualTo(300);
+    }
+
+    @Test
+    void theTraceOfACallerInGoIsContinued() {
+        CreateInstanceRequest.Builder request = Lab.request("order", "a", "echo").toBuilder();
+        request.getParentTraceContextBuilder().setTraceParent(TRACE).setSpanID(CALLER);
+
+        lab.result(lab.client().start(request.build()));
+        lab.output("a");
+
+        assertThat(spans).hasSize(4).extracting(MutableSpan::traceId).containsOnly(TRACE);
+        assertThat(spans.get(0).parentId()).isEqualTo(CALLER);
     }
 
     @Test

@@ -27,6 +27,8 @@ final class SampleWorkflows implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofMinutes(2);
 
+    private static final int HUGE = 5 << 20;
+
     private final Map<String, Integer> runs = new ConcurrentHashMap<>();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final DaprWorkflowClient client;
@@ -49,6 +51,7 @@ final class SampleWorkflows implements AutoCloseable {
                         "Failing", flow -> flow.callActivity("Fail").await(),
                         "Survivor", SampleWorkflows::survivor)
                 .forEach((name, code) -> builder.registerWorkflow(name, new Named(code), null, null));
+        builder.registerWorkflow("Huge", new Named(SampleWorkflows::huge), null, null);
         this.client = new DaprWorkflowClient(properties);
         this.worker = builder.build();
         this.reader = new Thread(() -> worker.start(true), "workflow-worker");
@@ -62,6 +65,7 @@ final class SampleWorkflows implements AutoCloseable {
         builder.registerActivity("Double", activity -> 2 * activity.getInput(Integer.class));
         builder.registerActivity("Count", activity -> count(activity.getInput(String.class)));
         builder.registerActivity("HangOnce", activity -> count(activity.getInput(String.class)) > 1 || closed.join());
+        builder.registerActivity("Huge", activity -> "x".repeat(HUGE));
         builder.registerActivity("Fail", activity -> {
             throw new IllegalStateException("out of stock");
         });
@@ -72,6 +76,13 @@ final class SampleWorkflows implements AutoCloseable {
             }
             return attempt;
         });
+    }
+
+    /** Its input says whose result is too large for gRPC. */
+    private static void huge(WorkflowContext flow) {
+        boolean isActivity = flow.getInput(String.class).equals("activity");
+        flow.callActivity("Double", 1).await();
+        flow.complete(isActivity ? flow.callActivity("Huge", String.class).await() : "x".repeat(HUGE));
     }
 
     private int count(String key) {

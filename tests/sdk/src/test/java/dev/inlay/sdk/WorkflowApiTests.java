@@ -98,6 +98,18 @@ class WorkflowApiTests {
     }
 
     @Test
+    void aResultThatGrpcRefusesFailsItsActivityOrStallsItsWorkflow() throws Exception {
+        post("Huge/start?instanceID=huge-activity", "\"activity\"");
+        post("Huge/start?instanceID=huge-output", "\"workflow\"");
+
+        assertThat(awaitStatus("huge-activity", "FAILED").path("properties").toString())
+                .contains("does not fit the max body size of 4194304 bytes");
+        awaitStatus("huge-output", "STALLED");
+        post("huge-output/terminate", "");
+        awaitStatus("huge-output", "TERMINATED");
+    }
+
+    @Test
     void httpTerminatesAndPurgesChildrenToo() throws Exception {
         String id =
                 JSON.readTree(post("Supervisor/start", "")).path("instanceID").asText();

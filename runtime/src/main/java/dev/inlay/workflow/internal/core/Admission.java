@@ -171,7 +171,7 @@ public final class Admission {
         long fingerprint = RaisedEvents.fingerprint(event);
         if (instance.raised().contains(fingerprint)) {
             return Verdict.DROP;
-        } else if (event.hasEventRaised() && instance.history().stall() != null) {
+        } else if (instance.history().stall() != null) {
             throw Refusal.STALLED.exception();
         } else if (bytes + Events.size(event) > maxBytes) {
             throw Refusal.INBOX_FULL.exception("the limit of " + maxBytes + " bytes is reached: ", null);

@@ -91,8 +91,18 @@ public final class Events {
         };
     }
 
+    /** A step that is repeated gives its activities another time and trace. */
+    public static boolean isSameActivity(HistoryEvent one, HistoryEvent other) {
+        return one.getTaskScheduled().toBuilder()
+                .clearParentTraceContext()
+                .build()
+                .equals(other.getTaskScheduled().toBuilder()
+                        .clearParentTraceContext()
+                        .build());
+    }
+
     /** Whether two ids are equal, or one is not known. */
-    static boolean agree(String one, String other) {
+    public static boolean agree(String one, String other) {
         return one.isEmpty() || other.isEmpty() || one.equals(other);
     }
 

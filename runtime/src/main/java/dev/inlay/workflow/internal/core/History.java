@@ -34,6 +34,7 @@ public final class History {
     /** Timeouts whose event has come first. They are open, but nobody needs them. */
     private final Set<Integer> obsoleteTimers = new HashSet<>();
 
+    private final Set<Integer> earlyResults = new HashSet<>();
     private final Set<Integer> refusedChildren = new HashSet<>();
     private @Nullable HistoryEvent start;
     private @Nullable HistoryEvent end;
@@ -50,10 +51,14 @@ public final class History {
         nextId = Math.max(nextId, event.getEventId() + 1);
         Integer resolved = Events.resolvedTask(event);
         if (resolved != null) {
-            openTasks.remove(resolved);
+            if (openTasks.remove(resolved) == null && !tasks.containsKey(resolved)) {
+                earlyResults.add(resolved);
+            }
             obsoleteTimers.remove(resolved);
         } else if (Events.isTask(event)) {
-            openTasks.put(event.getEventId(), event);
+            if (!hasEarlyResult(event.getEventId())) {
+                openTasks.put(event.getEventId(), event);
+            }
             tasks.put(event.getEventId(), event);
         }
         switch (event.getEventTypeCase()) {
@@ -123,6 +128,11 @@ public final class History {
     /** The task with this id, with or without a result. */
     @Nullable HistoryEvent task(int id) {
         return tasks.get(id);
+    }
+
+    /** Whether the history had the result before the task, as after a step that daprd has stored in part. */
+    boolean hasEarlyResult(int id) {
+        return earlyResults.contains(id);
     }
 
     /** Whether the child of this task was not started. Its id may belong to another workflow. */

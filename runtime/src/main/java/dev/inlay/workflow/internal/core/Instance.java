@@ -9,7 +9,6 @@ import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What is stored of a workflow. It changes only by a {@link Commit} that has been written. Not thread-safe. */
@@ -107,10 +106,17 @@ public final class Instance {
         return history.end() != null;
     }
 
-    /** Whether this generation has exactly this task, and its result. */
-    public boolean hasResultOf(HistoryEvent task) {
+    /**
+     * Whether the workflow has this activity, and its result.
+     *
+     * @param of the generation of the activity
+     */
+    public boolean hasResultOf(HistoryEvent task, long of) {
         Integer id = task.getEventId();
-        return Objects.equals(task, history.task(id))
+        HistoryEvent stored = history.task(id);
+        return of == generation
+                && stored != null
+                && Events.isSameActivity(task, stored)
                 && (history.openTask(id) == null
                         || inbox.stream().anyMatch(event -> id.equals(Events.resolvedTask(event))));
     }

@@ -21,8 +21,10 @@ public final class Obligations {
      */
     public static List<Obligation> of(Instance before, Run run, Commit commit) {
         List<Obligation> owed = new ArrayList<>();
-        Predicate<HistoryEvent> isOpen =
-                unresolvedBy(Stream.concat(commit.appended().stream(), commit.inbox().stream()));
+        Predicate<HistoryEvent> isOpen = unresolvedBy(
+                        Stream.concat(commit.appended().stream(), commit.inbox().stream()))
+                .and(task -> commit.generation() != before.generation()
+                        || !before.history().hasEarlyResult(task.getEventId()));
         HistoryEvent end = null;
         boolean isRecursive = false;
         for (HistoryEvent event : commit.appended()) {

@@ -37,10 +37,21 @@ public enum Refusal {
     public static String messageOf(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof WorkflowException) {
-                return String.valueOf(cause.getMessage());
+                return withoutMarker(cause);
             }
         }
-        return String.valueOf(failure.getMessage());
+        return withoutMarker(failure);
+    }
+
+    /** These two endings are only for other instances. */
+    private static String withoutMarker(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return Stream.of(INVALID, RETRY)
+                .map(each -> ": " + each.ending)
+                .filter(message::endsWith)
+                .findFirst()
+                .map(marker -> message.substring(0, message.length() - marker.length()))
+                .orElse(message);
     }
 
     /** Null for any other failure. */

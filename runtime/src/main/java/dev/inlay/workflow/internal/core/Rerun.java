@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.core;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceCreatedEvent;
@@ -73,8 +74,7 @@ public final class Rerun {
         if (!Events.isTask(event)) {
             throw new WorkflowException(
                     Refusal.NOT_FOUND,
-                    "target event '" + event.getEventTypeCase() + "' with ID '" + id
-                            + "' is not an event that can be rerun",
+                    "target event '" + goTypeOf(event) + "' with ID '" + id + "' is not an event that can be rerun",
                     null);
         } else if (event.hasTimerCreated() && request.getOverwriteInput()) {
             throw invalid("cannot write input to timer event '" + id + "'");
@@ -102,6 +102,14 @@ public final class Rerun {
             overwrite(request, child::clearInput, child::setInput);
         }
         return task.build();
+    }
+
+    /** As in daprd's message. */
+    private static String goTypeOf(HistoryEvent event) {
+        FieldDescriptor field = HistoryEvent.getDescriptor()
+                .findFieldByNumber(event.getEventTypeCase().getNumber());
+        String name = field == null ? "unknown" : field.getName();
+        return "*protos.HistoryEvent_" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
     private static void overwrite(RerunWorkflowFromEventRequest request, Runnable clear, Consumer<StringValue> set) {

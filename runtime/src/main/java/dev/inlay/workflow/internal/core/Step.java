@@ -14,6 +14,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowVersion;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -27,11 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Step {
 
-    /** After so many generations in a row there is a commit, so that a workflow in a tight loop still gets its events. */
-    private static final int MAX_GENERATIONS = 20;
+    /** When a workflow has continued as new so often in a row, there is a commit, so that a workflow in a tight loop still gets its events. */
+    private static final int MAX_CONTINUATIONS = 20;
 
     /** Of {@link Rules#maxBytes}. The rest is for the message around the events. */
     private static final double MAX_SHARE_OF_EVENTS = 0.95;
+
+    /** The event that opens a step, and the start. */
+    private static final int BEGINNING = 2;
 
     /** @param maxBytes of a message to a worker */
     public record Rules(String appId, long maxBytes) {}
@@ -47,6 +51,7 @@ public final class Step {
     private List<HistoryEvent> taken;
 
     private long generation;
+    private int continuations;
     private History past;
     private @Nullable StringValue customStatus;
     private @Nullable RecentEvents recentEvents;
@@ -58,6 +63,7 @@ public final class Step {
     private List<HistoryEvent> carried = List.of();
 
     private @Nullable ExecutionStalledEvent stall;
+    private boolean isBeginningStored;
 
     /** @param pending the inbox, and then the events that are accepted but not stored */
     public Step(Instance instance, List<HistoryEvent> pending, Rules rules, Instant now) {
@@ -231,7 +237,11 @@ public final class Step {
                         .build());
             }
         }
-        return actions;
+        // The SDK for Go sends them in any order.
+        return actions.stream()
+                .sorted(Comparator.comparing(WorkflowAction::hasCompleteWorkflow)
+                        .thenComparing(WorkflowAction::getId))
+                .toList();
     }
 
     /** Each patch is stored once. */
@@ -252,11 +262,11 @@ public final class Step {
         action.getCarryoverEventsList().stream()
                 .filter(HistoryEvent::hasEventRaised)
                 .forEach(events::add);
-        generation++;
+        generation = instance.generation() + 1;
         past = new History();
         recentEvents = instance.raised().recent(taken, now);
         run = new Run(instance.id(), generation, start.getExecutionStarted());
-        if (generation - instance.generation() < MAX_GENERATIONS) {
+        if (++continuations < MAX_CONTINUATIONS) {
             begin(run, events, now);
         } else {
             carried = events;
@@ -303,6 +313,23 @@ public final class Step {
         return run;
     }
 
+    /** Whether this is the first step of a workflow, its commit is known, and nothing of that is stored. */
+    public boolean hasBeginning() {
+        return instance.history().events().isEmpty()
+                && generation == instance.generation()
+                && appended.size() > BEGINNING
+                && appended.get(BEGINNING - 1).hasExecutionStarted();
+    }
+
+    /**
+     * The part of the first commit that makes the workflow running. It leaves the inbox, so the step can be repeated. daprd stores the same
+     * while another application is not available.
+     */
+    public Commit beginning() {
+        isBeginningStored = true;
+        return new Commit(generation, appended.subList(0, BEGINNING), instance.inbox(), customStatus, null);
+    }
+
     /** For the inbox as it is now: it can have grown since the step began. */
     public Commit commit() {
         List<HistoryEvent> inbox = instance.inbox();
@@ -313,6 +340,10 @@ public final class Step {
             rest = rest.filter(event -> Events.resolvedTask(event) == null);
         }
         return new Commit(
-                generation, appended, Stream.concat(carried.stream(), rest).toList(), customStatus, recentEvents);
+                generation,
+                isBeginningStored ? appended.subList(BEGINNING, appended.size()) : appended,
+                Stream.concat(carried.stream(), rest).toList(),
+                customStatus,
+                recentEvents);
     }
 }

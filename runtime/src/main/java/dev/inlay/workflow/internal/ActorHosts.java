@@ -11,27 +11,44 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import io.grpc.Status;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Puts the access policies before the host of an actor type, and gives its refusals the codes that other instances expect. */
-record CheckedHost(ActorHost host, WorkflowAccess access) implements RuntimeHost {
+/**
+ * The hosts of the actor types of workflows as one, so that placement learns of all types in one round. It puts the access policies before
+ * them, and gives their refusals the codes that other instances expect.
+ */
+record ActorHosts(Map<String, ActorHost> byType, WorkflowAccess access) implements RuntimeHost {
+
+    /** A host with methods that have a stream of responses. */
+    interface Streaming extends ActorHost {
+
+        /** See {@link RuntimeHost#stream}. */
+        Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request);
+    }
+
+    private ActorHost host(String type) {
+        return Objects.requireNonNull(byType.get(type));
+    }
 
     @Override
     public Mono<InvokeResponse> invoke(ActorKey actor, InvokeRequest request) {
         return access.admits(actor, request)
-                .flatMap(isAdmitted -> isAdmitted ? host.invoke(actor, request) : Protocol.acknowledge(Mono.empty()))
+                .flatMap(isAdmitted ->
+                        isAdmitted ? host(actor.type()).invoke(actor, request) : Protocol.acknowledge(Mono.empty()))
                 .onErrorMap(error -> PeerFailures.toPeer(request.method(), error));
     }
 
     @Override
     public Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request) {
-        if (!(host instanceof WorkflowHost workflows) || !request.method().equals(Protocol.WAIT_FOR_STATUS)) {
+        if (!(host(actor.type()) instanceof Streaming host)) {
             return Flux.error(new ActorMethodNotFoundException(actor, request.method()));
         }
         return access.admits(actor, request)
-                .thenMany(Flux.defer(() -> workflows.statuses(actor.id())))
+                .thenMany(Flux.defer(() -> host.stream(actor, request)))
                 .onErrorMap(error -> PeerFailures.toPeer(request.method(), error));
     }
 
@@ -46,21 +63,21 @@ record CheckedHost(ActorHost host, WorkflowAccess access) implements RuntimeHost
 
     @Override
     public Mono<TriggerResult> trigger(ActorKey actor, ActorTrigger trigger) {
-        return host.trigger(actor, trigger);
+        return host(actor.type()).trigger(actor, trigger);
     }
 
     @Override
     public Mono<Void> deactivate(ActorKey actor) {
-        return host.deactivate(actor);
+        return host(actor.type()).deactivate(actor);
     }
 
     @Override
     public boolean isReadOnly(String actorType, String method) {
-        return host.isReadOnly(actorType, method);
+        return host(actorType).isReadOnly(actorType, method);
     }
 
     @Override
     public boolean isInProcess() {
-        return host.isInProcess();
+        return true;
     }
 }

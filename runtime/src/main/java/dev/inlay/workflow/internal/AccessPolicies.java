@@ -1,0 +1,46 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.component.Fault;
+import dev.inlay.component.Resource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The {@code WorkflowAccessPolicy} resources of this application that are in force. Thread-safe. */
+final class AccessPolicies {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.acl.workflow");
+
+    private List<Resource> resources = List.of();
+    private volatile Map<String, AccessPolicy> inForce = Map.of();
+
+    /** By their names. */
+    Map<String, AccessPolicy> inForce() {
+        return inForce;
+    }
+
+    /** As in Dapr, an invalid policy is skipped, and its last valid version stays in force. */
+    synchronized void update(List<Resource> changed) {
+        if (changed.equals(resources)) {
+            return;
+        }
+        resources = changed;
+        Map<String, AccessPolicy> valid = new HashMap<>();
+        for (Resource resource : changed) {
+            List<Fault> faults = new ArrayList<>();
+            AccessPolicy policy = new AccessPolicy(resource, faults);
+            if (!faults.isEmpty()) {
+                LOG.error("WorkflowAccessPolicy \"{}\" failed validation, skipping: {}", resource.name(), faults);
+                policy = inForce.get(resource.name());
+            }
+            if (policy != null) {
+                valid.put(resource.name(), policy);
+            }
+        }
+        inForce = Map.copyOf(valid);
+        LOG.info("Loaded {} workflow access policy resource(s)", valid.size());
+    }
+}

@@ -1,0 +1,87 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.actor.ActorKey;
+import dev.inlay.actor.ActorRegistry;
+import dev.inlay.actor.ActorType;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Decides when this instance hosts the actors of workflows: while it has a worker, and for a call that runs no code while no instance has
+ * one. Thread-safe.
+ */
+final class Hosting {
+
+    /** Longer than the delay of a guard, so a workflow stays active while it owes something. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** So a series of calls does not move actors for each call, and a termination reaches the children. */
+    private static final Duration LINGER = Duration.ofSeconds(5);
+
+    private final ActorRegistry registry;
+    private final ActorHosts hosts;
+    private final RuntimeActors actors;
+    private final TimeSource time;
+
+    // Guarded by this.
+    private @Nullable Disposable registration;
+    private int callsWithoutWorker;
+    private boolean isClosed;
+
+    private volatile boolean hasWorker;
+
+    Hosting(ActorRegistry registry, ActorHosts hosts, RuntimeActors actors, TimeSource time) {
+        this.registry = registry;
+        this.hosts = hosts;
+        this.actors = actors;
+        this.time = time;
+    }
+
+    synchronized void hasWorker(boolean has) {
+        hasWorker = has;
+        update();
+    }
+
+    /** Makes a call of a workflow that needs no worker. If no instance hosts workflows, this one does so meanwhile. */
+    <T> Mono<T> evenWithoutWorker(ActorKey workflow, Mono<T> call) {
+        Mono<T> hosted = Mono.using(() -> countCalls(1), calls -> call, calls -> time.detachedScheduler()
+                .schedule(() -> countCalls(-1), LINGER.toNanos(), TimeUnit.NANOSECONDS));
+        return Mono.defer(() -> hasWorker
+                ? call
+                : actors.hasHost(workflow)
+                        // Without placement, the call fails with the reason.
+                        .timeout(LINGER, Mono.just(true), time.scheduler())
+                        .flatMap(hasHost -> hasHost && countCalls(0) == 0 ? call : hosted));
+    }
+
+    private synchronized int countCalls(int change) {
+        callsWithoutWorker += change;
+        update();
+        return callsWithoutWorker;
+    }
+
+    private void update() {
+        boolean isWanted = !isClosed && (hasWorker || callsWithoutWorker > 0);
+        Disposable registered = registration;
+        if (isWanted && registered == null) {
+            registration = registry.register(
+                    hosts.byType().keySet().stream()
+                            .map(type -> new ActorType(type, IDLE_TIMEOUT, ActorType.DEFAULT_DRAIN_TIMEOUT, 0))
+                            .toList(),
+                    hosts);
+        } else if (!isWanted && registered != null) {
+            registration = null;
+            registered.dispose();
+        }
+    }
+
+    synchronized void close() {
+        isClosed = true;
+        update();
+    }
+}

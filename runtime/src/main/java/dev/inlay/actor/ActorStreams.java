@@ -5,7 +5,6 @@ import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.peer.OutgoingActorCalls;
-import dev.inlay.peer.internal.OutgoingActorStreams;
 import dev.inlay.placement.ActorLocation;
 import dev.inlay.placement.Placement;
 import dev.inlay.time.TimeSource;
@@ -63,12 +62,9 @@ final class ActorStreams {
     private Flux<InvokeResponse> open(ActorLocation location, ActorKey actor, Supplier<InvokeRequest> next) {
         return Flux.defer(() -> {
             InvokeRequest request = next.get();
-            if (location.isLocal()) {
-                return here(actor, request);
-            }
-            return remote instanceof OutgoingActorStreams streams
-                    ? streams.stream(location.address(), location.appId(), actor.type(), actor.id(), request)
-                    : Flux.never();
+            return location.isLocal()
+                    ? here(actor, request)
+                    : remote.stream(location.address(), location.appId(), actor.type(), actor.id(), request);
         });
     }
 

@@ -114,7 +114,7 @@ public enum WorkflowError implements ErrorCode {
     /**
      * The workflow could not be terminated.
      *
-     * <p>The end of the text is the cause. One instance of the application must have a worker.
+     * <p>The end of the text is the cause. Check the state store for actors, and retry.
      */
     TERMINATE(
             "ERR_TERMINATE_WORKFLOW",

@@ -3,6 +3,7 @@ package dev.inlay.peer;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Calls actors in other instances. Each call is one attempt to a given address. Thread-safe and non-blocking. */
@@ -26,4 +27,14 @@ public interface OutgoingActorCalls {
      * @return fails with {@link PeerException}
      */
     Mono<Void> remind(PeerAddress address, String appId, ActorReminder reminder);
+
+    /**
+     * Calls a method with a stream of responses. A slow subscriber gets only the latest response.
+     *
+     * @param request has no body
+     */
+    default Flux<InvokeResponse> stream(
+            PeerAddress address, String appId, String type, String id, InvokeRequest request) {
+        return Flux.error(new UnsupportedOperationException("these calls of actors have no streams"));
+    }
 }

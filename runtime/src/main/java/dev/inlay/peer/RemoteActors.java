@@ -9,7 +9,6 @@ import dev.inlay.grpc.ReactiveCalls;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
-import dev.inlay.peer.internal.OutgoingActorStreams;
 import dev.inlay.protocol.internal.peer.Actor;
 import dev.inlay.protocol.internal.peer.Reminder;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
@@ -21,7 +20,7 @@ import reactor.core.publisher.Mono;
 
 /** Calls actors in other instances by Dapr's {@code CallActor}, {@code CallActorStream} and {@code CallActorReminder}. */
 @InternalApi
-public final class RemoteActors implements OutgoingActorCalls, OutgoingActorStreams {
+public final class RemoteActors implements OutgoingActorCalls {
 
     private final AppIdentity self;
     private final PeerTransport transport;

@@ -138,8 +138,7 @@ public interface StateStore extends Component {
 
     /**
      * Like {@link #transact(List, List)}, for keys that are only changed together with one key, their fence, as those of an actor
-     * are. Its owner writes the fence through this method before it reads any of the keys. Only the fence is expected, and keys for
-     * which {@link #colocatedKey} says that they are with the fence already.
+     * are. Only the fence is expected, and its owner writes it through this method before it reads any of the keys.
      *
      * <p>A store whose transactions cannot span these keys overrides this. It may then apply the operations one by one, if it
      * finishes or undoes an interrupted transaction before it executes the next one of the same fence.

@@ -27,6 +27,7 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +93,9 @@ record SidecarParts(
                 .metrics(observability.metrics())
                 .build();
         runtime.client(BindingRegistry.class).probeTimeout(options.bindingProbeTimeout());
-        runtime.client(LazyWorkflows.class).writeDaprReminders(options.writesDaprReminders());
+        LazyWorkflows workflows = runtime.client(LazyWorkflows.class);
+        workflows.writeDaprReminders(options.writesDaprReminders());
+        Optional.ofNullable(options.shutdown().gracePeriod()).ifPresent(workflows::drainWithin);
         ApiBackend backend = runtime.api(context.shutdown);
         Pipelines pipelines = Pipelines.of(configuration.manifest(), backend.components());
         ApiServers heads = ApiServers.of(

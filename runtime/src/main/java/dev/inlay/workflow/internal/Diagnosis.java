@@ -1,8 +1,6 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.internal.RuntimeActors;
-import dev.inlay.error.ActorError;
-import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
@@ -36,9 +34,7 @@ record Diagnosis(RuntimeActors actors, ActorTypes types, WorkerStreams workers, 
         return Mono.defer(() -> actors.invoke(types.workflow(instanceId), request))
                 .flatMap(response -> response.body().toBytes(MAX_REPLY))
                 .map(reply -> new String(reply, StandardCharsets.UTF_8))
-                .onErrorReturn(
-                        error -> error instanceof InlayException known && known.code() == ActorError.NO_ADDRESS,
-                        noWorker("no instance of the application has a workflow worker"))
+                .onErrorReturn(Messenger::hasNoHost, noWorker("no instance of the application has a workflow worker"))
                 // A call waits for an instance that hosts the type.
                 .timeout(
                         TIMEOUT,

@@ -5,6 +5,7 @@ import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockClients;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     private final AccessPolicies policies = new AccessPolicies();
     private @Nullable BlockClients blocks;
     private volatile @Nullable WorkflowEngine engine;
+    private volatile @Nullable Duration drainTimeout;
 
     LazyWorkflows(BlockContext context, WorkflowSettings settings) {
         this.context = context;
@@ -27,6 +29,14 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     /** See {@link WorkflowSettings#writesDaprReminders}. To be called before the engine is used. */
     public synchronized void writeDaprReminders(boolean writes) {
         settings = settings.withDaprReminders(writes);
+    }
+
+    /**
+     * For a process that is ended by force after its grace period. An activity can take hours, and must leave the time to close the
+     * components and to leave the cluster.
+     */
+    public void drainWithin(Duration gracePeriod) {
+        drainTimeout = gracePeriod.multipliedBy(3).dividedBy(5);
     }
 
     /** @throws dev.inlay.error.InlayException if this instance cannot have actors */
@@ -77,7 +87,13 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     @Override
     public Mono<Void> drainInbound() {
         WorkflowEngine created = engine;
-        return created == null ? Mono.empty() : created.drain();
+        if (created == null) {
+            return Mono.empty();
+        }
+        Duration timeout = drainTimeout;
+        return timeout == null
+                ? created.drain()
+                : created.drain().take(timeout, context.time().scheduler());
     }
 
     @Override

@@ -73,10 +73,22 @@ final class Messenger {
         HistoryEvent event = arrival.event();
         return call(appId, instanceId, Protocol.ADD_EVENT, headers.build(), event)
                 .then()
-                // daprd with an access policy takes the result of another application's activity only from a reminder.
                 .onErrorResume(
-                        error -> (event.hasTaskCompleted() || event.hasTaskFailed()) && WorkflowAccess.isDenial(error),
-                        denied -> reminders.createResult(new ActorKey(types.workflows(appId), instanceId), event));
+                        error -> (event.hasTaskCompleted() || event.hasTaskFailed()) && needsReminder(appId, error),
+                        error -> reminders.createResult(new ActorKey(types.workflows(appId), instanceId), event));
+    }
+
+    /**
+     * The result of another application's activity must outlast this instance while that application is away. And daprd with an access
+     * policy takes it only from a reminder.
+     */
+    private boolean needsReminder(String appId, Throwable failure) {
+        return WorkflowAccess.isDenial(failure)
+                || (!isOwn(appId) && hasNoHost(failure) && reminders.reachOtherApplications());
+    }
+
+    static boolean hasNoHost(Throwable failure) {
+        return failure instanceof InlayException known && known.code() == ActorError.NO_ADDRESS;
     }
 
     /** For a workflow that may have been purged. */

@@ -6,16 +6,25 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** Runs work within a limit of concurrency for all instances together, with a permit of the {@link PermitHost}. Thread-safe. */
-record Permits(RuntimeActors actors, ActorTypes types) {
+/**
+ * Runs work within a limit of concurrency for all instances together, with a permit of the {@link PermitHost}. Thread-safe.
+ *
+ * @param canWork whether this instance still takes work. Otherwise that stops waiting, and is left to others
+ */
+record Permits(RuntimeActors actors, ActorTypes types, BooleanSupplier canWork, TimeSource time) {
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     /** @param name of the limit */
     <T> Mono<T> run(String name, int limit, Mono<T> work) {
@@ -31,13 +40,24 @@ record Permits(RuntimeActors actors, ActorTypes types) {
                 String next = method.getAndUpdate(last -> last.equals(PermitHost.WAIT) ? PermitHost.WAIT_AGAIN : last);
                 return new InvokeRequest("", "POST", next, "", headers, MessageBody.empty(), next);
             });
+            if (!canWork.getAsBoolean()) {
+                return Mono.error(new NoWorkerException());
+            }
             return Mono.using(
                     () -> grants.subscribe(grant -> {
                         method.set(PermitHost.HOLD);
                         granted.tryEmitEmpty();
                     }),
-                    stream -> granted.asMono().then(work),
+                    stream -> Mono.firstWithSignal(granted.asMono(), failWithoutWorker())
+                            .then(work),
                     Disposable::dispose);
         });
+    }
+
+    private Mono<Void> failWithoutWorker() {
+        return Flux.interval(CHECK_INTERVAL, time.scheduler())
+                .filter(tick -> !canWork.getAsBoolean())
+                .next()
+                .then(Mono.error(NoWorkerException::new));
     }
 }

@@ -52,6 +52,11 @@ final class Reminders {
         return scheduler.isShared();
     }
 
+    /** Only a scheduler service passes a reminder to the application that has its actor type. */
+    boolean reachOtherApplications() {
+        return !scheduler.addresses().isEmpty();
+    }
+
     Mono<Void> create(String instanceId, String name, Instant due) {
         return scheduler.schedule(job(key(types.workflow(instanceId), name), due, JobData.NONE), true);
     }

@@ -45,7 +45,11 @@ public final class WorkflowEngine {
         this.hindrances = new Hindrances(observer.listener(), time);
         Worker worker = new UnknownNames(
                 new LimitedWorker(
-                        observer.observe(workers), settings, new Permits(actors, types), context.maxBodySize(), time),
+                        observer.observe(workers),
+                        settings,
+                        new Permits(actors, types, () -> workers.count() > 0 && !hindrances.isClosed(), time),
+                        context.maxBodySize(),
+                        time),
                 time);
         Reminders reminders = new Reminders(context.scheduler(), types, settings.writesDaprReminders(), time);
         Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);

@@ -2,8 +2,6 @@ package dev.inlay.workflow.internal;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.actor.internal.RuntimeActors;
-import dev.inlay.error.ActorError;
-import dev.inlay.error.InlayException;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.message.RandomIds;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
@@ -279,7 +277,7 @@ public final class Workflows {
             return call.retryWhen(
                             messenger.untilAnswered(() -> time.since(start).compareTo(MAX_WAIT) < 0))
                     .onErrorMap(
-                            error -> error instanceof InlayException known && known.code() == ActorError.NO_ADDRESS,
+                            Messenger::hasNoHost,
                             error -> Refusal.RETRY.exception(
                                     "no instance of the application has a workflow worker (cure: start one): ", error));
         });

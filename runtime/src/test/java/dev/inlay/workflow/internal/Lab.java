@@ -10,7 +10,6 @@ import dev.inlay.peer.ActorReminder;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.OutgoingActorCalls;
 import dev.inlay.peer.PeerAddress;
-import dev.inlay.peer.internal.OutgoingActorStreams;
 import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
@@ -96,7 +95,7 @@ final class Lab {
 
     private LabInstance newInstance(int number) {
         Faults network = new Faults(random, clock, () -> lossPercentage);
-        class Peers implements OutgoingActorCalls, OutgoingActorStreams {
+        class Peers implements OutgoingActorCalls {
             @Override
             public Mono<InvokeResponse> invoke(
                     PeerAddress address, String appId, String type, String id, InvokeRequest request) {

@@ -191,6 +191,17 @@ class WorkflowScaleTests {
     }
 
     @Test
+    void anInstanceThatStopsDoesNotWaitForPermits() {
+        Lab lab = lab(1, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(0, 1, Map.of(), Map.of())));
+        startAll(lab, 5, "call", "slow");
+        lab.pass(Duration.ofSeconds(5));
+
+        lab.result(lab.instances.get(0).engine.drain());
+
+        assertThat(lab.activities).hasSize(1);
+    }
+
+    @Test
     void theLimitOfStepsHoldsForAllInstances() {
         Lab lab = lab(3, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(2, 0, Map.of(), Map.of())));
         lab.stepTime = Duration.ofSeconds(20);

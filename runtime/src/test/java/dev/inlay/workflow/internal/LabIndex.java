@@ -37,6 +37,9 @@ final class LabIndex {
     boolean exists;
     RuntimeException failure;
     int writes;
+    int mostSearchesAtATime;
+
+    private int searches;
 
     private final Map<String, Instant> tombstones = new HashMap<>();
 
@@ -99,12 +102,14 @@ final class LabIndex {
         @Override
         public Mono<List<WorkflowRow>> find(WorkflowFilter filter, int limit) {
             return call(() -> stored.values().stream()
-                    .map(Change::row)
-                    .filter(Objects::nonNull)
-                    .filter(filter::matches)
-                    .sorted(Comparator.comparing(WorkflowRow::position, Position.NEWEST_FIRST))
-                    .limit(limit)
-                    .toList());
+                            .map(Change::row)
+                            .filter(Objects::nonNull)
+                            .filter(filter::matches)
+                            .sorted(Comparator.comparing(WorkflowRow::position, Position.NEWEST_FIRST))
+                            .limit(limit)
+                            .toList())
+                    .doFirst(() -> mostSearchesAtATime = Math.max(mostSearchesAtATime, ++searches))
+                    .doOnTerminate(() -> searches--);
         }
 
         @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionSuspendedEvent;
+import dev.inlay.protocol.internal.workflow.ListInstanceIDsResponse;
 import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.WorkflowIndex.Change;
 import dev.inlay.state.internal.WorkflowRow;
@@ -173,6 +174,62 @@ class WorkflowSearchTests {
         assertThat(lab.result(search().ids(3, ""))).isEqualTo(new Page<>(List.of("a", "b%", "c"), "c"));
         assertThat(lab.result(search().ids(0, "c"))).isEqualTo(new Page<>(List.of("d"), null));
         assertThat(lab.store.writes).isEqualTo(writes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lagging", "down", "absent"})
+    void aListOfOnePageHasTheOldestIdFirst(String index) {
+        lab.index.exists = !index.equals("absent");
+        for (String id : List.of("damaged", "z", "b", "y")) {
+            lab.start("wait", id, "");
+            lab.pass(SECOND);
+        }
+        lab.store.values.keySet().removeIf(key -> key.endsWith("||damaged||history-000000"));
+        lab.index.stored.keySet().removeAll(List.of("damaged", "b"));
+        lab.index.failure = index.equals("down") ? new RuntimeException("down") : null;
+
+        assertThat(lab.result(search().ids(4, ""))).isEqualTo(new Page<>(List.of("z", "b", "y", "damaged"), null));
+        assertThat(lab.result(search().ids(3, ""))).isEqualTo(new Page<>(List.of("b", "damaged", "y"), "y"));
+        assertThat(lab.result(search().ids(3, "b"))).isEqualTo(new Page<>(List.of("damaged", "y", "z"), null));
+    }
+
+    @Test
+    void aPageOfLongIdsFitsIntoTheDefaultMessageOfGrpc() {
+        lab.start("sequence", "a", "0");
+        lab.pass(SECOND);
+        String key = lab.store.values.keySet().stream()
+                .filter(each -> each.endsWith("||a||metadata"))
+                .findAny()
+                .orElseThrow();
+        var metadata = lab.store.values.remove(key);
+        List<String> ids = IntStream.range(10_000, 16_000)
+                .mapToObj(number -> number + "語".repeat(250))
+                .toList();
+        ids.forEach(id -> lab.store.values.put(key.replace("||a||", "||" + id + "||"), metadata));
+
+        Page<String> first = lab.result(search().ids(0, ""));
+        Page<String> second = lab.result(search().ids(0, first.nextToken()));
+
+        assertThat(ListInstanceIDsResponse.newBuilder()
+                        .addAllInstanceIds(first.items())
+                        .setContinuationToken(first.nextToken())
+                        .build()
+                        .getSerializedSize())
+                .isLessThanOrEqualTo(4 << 20);
+        assertThat(first.items()).isEqualTo(ids.subList(0, first.items().size()));
+        assertThat(second).isEqualTo(new Page<>(ids.subList(first.items().size(), ids.size()), null));
+    }
+
+    @Test
+    void searchesLeaveConnectionsToTheWorkflows() {
+        lab.instances.get(0).network.pause(SECOND);
+        WorkflowQuery query = new WorkflowQuery(null, List.of(), List.of(), null, null, 1, null);
+
+        assertThat(lab.result(Flux.range(0, 10)
+                        .flatMap(number -> search().find(query))
+                        .count()))
+                .isEqualTo(10);
+        assertThat(lab.index.mostSearchesAtATime).isEqualTo(2);
     }
 
     @Test

@@ -14,22 +14,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 
 /** Finds the workflows of this application. Activates nothing, and needs no worker. Thread-safe. */
 public final class WorkflowSearch {
 
-    /** As many UUIDs fit into a gRPC message of 4 MiB. */
     private static final int MAX_IDS = 100_000;
 
     /** Scans leave most connections of the store to the workflows. */
     private static final int MAX_SCANS = 2;
+
+    /** So do searches in the index, which read many rows if few of them meet all conditions. */
+    private static final int MAX_SEARCHES = 2;
 
     private static final int READS_OF_A_SCAN = 8;
     private static final long BYTES_OF_A_REQUEST = 8 << 10;
 
     private final Indexer indexer;
     private final StoredWorkflows stored;
+    private final IdPages idPages;
     private final Limiter scans;
+    private final Limiter searches;
 
     /** @param nextToken null on the last page */
     public record Page<T>(List<T> items, @Nullable String nextToken) {
@@ -45,11 +50,10 @@ public final class WorkflowSearch {
     public WorkflowSearch(Indexer indexer) {
         this.indexer = indexer;
         this.stored = indexer.stored();
-        this.scans = new Limiter(
-                "the scans of workflows",
-                MAX_SCANS,
-                QueueLimit.STANDARD,
-                indexer.time().detachedScheduler());
+        this.idPages = new IdPages(indexer.index(), stored, READS_OF_A_SCAN);
+        Scheduler detached = indexer.time().detachedScheduler();
+        this.scans = new Limiter("the scans of workflows", MAX_SCANS, QueueLimit.STANDARD, detached);
+        this.searches = new Limiter("the searches for workflows", MAX_SEARCHES, QueueLimit.STANDARD, detached);
     }
 
     /** Newest first. An index lags behind the workflows by about a second; a store without one is scanned for each page. */
@@ -57,7 +61,7 @@ public final class WorkflowSearch {
         int size = query.pageSize();
         return Mono.fromSupplier(query::filter)
                 .flatMap(filter -> indexer.index()
-                        .use(index -> index.find(filter, size + 1))
+                        .use(index -> searches.run(BYTES_OF_A_REQUEST, index.find(filter, size + 1)))
                         .onErrorComplete(IndexUnusableException.class)
                         .switchIfEmpty(Mono.defer(() -> scan(filter, size + 1))))
                 .map(rows -> Page.of(rows, size, last -> PageTokens.of(last.position())));
@@ -65,32 +69,32 @@ public final class WorkflowSearch {
 
     private Mono<List<WorkflowRow>> scan(WorkflowFilter filter, int limit) {
         Flux<WorkflowRow> rows = stored.ids().flatMap(stored::row, READS_OF_A_SCAN);
-        return first(
-                rows.filter(filter::matches),
-                Comparator.comparing(WorkflowRow::position, Position.NEWEST_FIRST),
-                limit);
+        Comparator<WorkflowRow> order = Comparator.comparing(WorkflowRow::position, Position.NEWEST_FIRST);
+        return scans.run(BYTES_OF_A_REQUEST, first(rows.filter(filter::matches), order, limit));
     }
 
     /**
-     * The ids of all workflows in their order, from the keys of the store. So the list is exact at once.
+     * The ids of all workflows, from the keys of the store. So the list is exact at once. {@link IdPages} has their order.
      *
      * @param pageSize zero or less for as many as possible
      * @param token of the previous page; empty for the first one
      */
     public Mono<Page<String>> ids(int pageSize, String token) {
         int size = pageSize > 0 ? Math.min(pageSize, MAX_IDS) : MAX_IDS;
-        return first(stored.ids().filter(id -> id.compareTo(token) > 0), Comparator.<String>naturalOrder(), size + 1)
-                .map(ids -> Page.of(ids, size, last -> last));
+        Flux<String> later = stored.ids().filter(id -> id.compareTo(token) > 0);
+        Mono<Page<String>> page = first(later, Comparator.<String>naturalOrder(), size + 1)
+                .flatMap(ids -> idPages.of(ids, size, token.isEmpty()));
+        return scans.run(BYTES_OF_A_REQUEST, page);
     }
 
     /** Holds no more than the limit in memory. */
-    private <T> Mono<List<T>> first(Flux<T> items, Comparator<T> order, int limit) {
+    private static <T> Mono<List<T>> first(Flux<T> items, Comparator<T> order, int limit) {
         Mono<TreeSet<T>> sorted = items.collect(() -> new TreeSet<T>(order), (kept, item) -> {
             if (kept.add(item) && kept.size() > limit) {
                 kept.pollLast();
             }
         });
-        return scans.run(BYTES_OF_A_REQUEST, sorted).map(List::copyOf);
+        return sorted.map(List::copyOf);
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.inlay.state.internal;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 
-/** A {@link WorkflowIndex} is of no use until an administrator acts: a right or a table is missing, or its format is newer. */
+/** A {@link WorkflowIndex} is of no use until an administrator acts: a right, table or column is missing, or its format is newer. */
 public final class IndexUnusableException extends InlayException {
 
     private static final long serialVersionUID = 1;

@@ -53,7 +53,7 @@ public final class SqlWorkflowIndex implements WorkflowIndex {
     private final Connections connections;
     private final Predicate<Throwable> isUnusable;
 
-    /** @param isUnusable whether a failure means that a right or a table is missing */
+    /** @param isUnusable whether a failure means that a right, table or column is missing */
     public SqlWorkflowIndex(
             WorkflowTables tables, String app, Connections connections, Predicate<Throwable> isUnusable) {
         this.statements = new WorkflowStatements(tables, app);

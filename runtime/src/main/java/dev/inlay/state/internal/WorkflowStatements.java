@@ -44,14 +44,23 @@ record WorkflowStatements(WorkflowTables tables, String app) {
         }
         // Few different statements, so that they do not displace others in the caches.
         int count = ids.size() == 1 ? 1 : Integer.highestOneBit(ids.size() - 1) * 2;
-        List<Object> parameters = new ArrayList<>(List.of(app));
-        parameters.addAll(ids);
+        List<Object> parameters = new ArrayList<>(ids);
         parameters.addAll(Collections.nCopies(count - ids.size(), ids.get(0)));
-        String sql = "select " + columns + " from " + tables.rows() + " w where w.app = ? and w.instance_id in ("
-                + markers(count) + ")";
+        parameters.add(app);
+        String sql = "select " + columns + " from " + rowsById(count);
         session.query(sql, row -> Map.entry(row.require(0, String.class), read.apply(row)), parameters.toArray())
                 .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
         return found;
+    }
+
+    /** Its parameters are the ids and then the application. */
+    private String rowsById(int count) {
+        if (tables.dialect() != WorkflowTables.Dialect.POSTGRESQL) {
+            return tables.rows() + " w where w.instance_id in (" + markers(count) + ") and w.app = ?";
+        }
+        // For a list after "in", PostgreSQL reads all rows of the application until it has analyzed the table.
+        return "(values " + String.join(", ", Collections.nCopies(count, "(?)")) + ") k (id), lateral (select * from "
+                + tables.rows() + " where app = ? and instance_id = k.id limit 1) w";
     }
 
     private static String markers(int count) {

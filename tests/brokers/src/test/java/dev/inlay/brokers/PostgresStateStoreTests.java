@@ -24,7 +24,10 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
+import dev.inlay.state.internal.IndexUnusableException;
+import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.workflow.SharedWorkflowIndex;
 import dev.inlay.testkit.postgres.PgBouncer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -206,6 +209,25 @@ class PostgresStateStoreTests {
                 assertThat(Calls.result(store.keysLike("k%").count())).isEqualTo(20);
             }
         }
+    }
+
+    @Test
+    void instances_create_and_write_the_index_of_workflows_together_behind_pgbouncer(@TempDir Path folder)
+            throws IOException {
+        try (PgBouncer pooler = new PgBouncer(server.port(), "transaction", 2, folder)) {
+            Map<String, String> pooled = Map.of("port", Integer.toString(pooler.port()));
+
+            SharedWorkflowIndex.assertIsCreatedTogether(() -> open("v2", pooled));
+        }
+    }
+
+    @Test
+    void an_index_of_workflows_is_unusable_if_another_table_has_its_name() {
+        sql.execute("create table state_workflows (id integer primary key)");
+
+        assertThat(Calls.failureOf(((IndexedStore) open("v2", Map.of())).workflowIndex("default/shop")))
+                .isInstanceOf(IndexUnusableException.class)
+                .hasMessageContainingAll("column", "does not exist");
     }
 
     @Test

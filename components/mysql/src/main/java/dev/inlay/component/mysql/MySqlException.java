@@ -29,9 +29,10 @@ final class MySqlException extends InlayException implements PermanentFailure {
     /** A text has characters that the character set of its column lacks. */
     private static final Set<Integer> FOREIGN_CHARACTERS = Set.of(1267, 1270, 1271, 1366, 3854, 3988);
 
-    /** A refused command, column or database, and a table that does not exist. */
-    private static final Set<Integer> NO_TABLE_OR_RIGHT = Set.of(1142, 1143, 1044, 1146);
+    /** A refused command, column or database, and a table or column that does not exist. */
+    private static final Set<Integer> NO_TABLE_OR_RIGHT = Set.of(1142, 1143, 1044, 1146, 1054);
 
+    private static final int DUPLICATE_KEY = 1062;
     private static final int INVALID_TIME = 1292;
 
     private final int code;
@@ -77,6 +78,10 @@ final class MySqlException extends InlayException implements PermanentFailure {
 
     static boolean isAboutTime(SQLException error) {
         return error.getErrorCode() == INVALID_TIME;
+    }
+
+    boolean isDuplicateKey() {
+        return code == DUPLICATE_KEY;
     }
 
     boolean lacksTableOrRight() {

@@ -94,12 +94,15 @@ final class MySqlStateStore implements StateStore, IndexedStore {
             new BlockingMigrator(session.connection(), StateSchema.DIALECT, tables.format()).migrate();
             return true;
         });
+        // There is no lock, so another instance may have recorded the version first.
+        Mono<Boolean> migrated = migration.onErrorResume(
+                error -> error instanceof MySqlException known && known.isDuplicateKey(), error -> migration);
         return new SqlWorkflowIndex(
                         tables,
                         app,
                         new SqlWorkflowIndex.Pooled(database, database),
                         error -> error instanceof MySqlException known && known.lacksTableOrRight())
-                .after(migration);
+                .after(migrated);
     }
 
     private StateTable table() {

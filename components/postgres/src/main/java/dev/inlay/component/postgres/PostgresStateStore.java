@@ -92,7 +92,9 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
                         app,
                         new SqlWorkflowIndex.Pooled(database, scanning),
                         error -> error instanceof DatabaseException known
-                                && (known.isPermanent() || known.has(DatabaseException.NO_TABLE)))
+                                && (known.isPermanent()
+                                        || known.has(DatabaseException.NO_TABLE)
+                                        || known.has(DatabaseException.NO_COLUMN)))
                 .after(Mono.defer(() -> server.migrate(tables.format(), List.of(), tables.names())));
     }
 

@@ -203,7 +203,9 @@ final class RedisWorkflowIndex implements WorkflowIndex {
                 positions.add(
                         new Position(Long.parseLong(text.substring(0, TIME_DIGITS)), text.substring(TIME_DIGITS)));
             }
+            // If Redis has evicted the rows, the terms of their earlier statuses remain.
             return positions.stream()
+                    .distinct()
                     .sorted(Position.NEWEST_FIRST)
                     .limit(MAX_BATCH)
                     .toList();

@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.state.StateStore;
 import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.WorkflowFilter;
+import dev.inlay.state.internal.WorkflowIndex;
+import dev.inlay.state.internal.WorkflowIndex.Change;
+import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +102,22 @@ class RedisStateStoreKitTests extends StateStoreKit implements WorkflowIndexRule
                 .hasMessageContaining("format version 99");
         assertThat(Calls.result(((StateStore) component()).keysLike("%").collectList()))
                 .isEmpty();
+    }
+
+    @Test
+    void a_workflow_is_found_once_after_the_rows_of_the_index_were_evicted() {
+        WorkflowIndex index = Calls.result(((IndexedStore) component()).workflowIndex("default/evicted"));
+        List<String> statuses = List.of("RUNNING", "COMPLETED");
+        for (String status : statuses) {
+            redis().commands().del("{inlay.workflows:default/evicted}:rows");
+            WorkflowRow row = new WorkflowRow("a", "Order", "", status, Instant.EPOCH, Instant.EPOCH, Map.of());
+            Calls.result(index.write(List.of(new Change("a", row, WorkflowIndex.ABSENT, 1)), Instant.EPOCH));
+        }
+
+        assertThat(Calls.result(
+                        index.find(new WorkflowFilter(null, statuses, List.of(), 0, WorkflowFilter.ALL.before()), 10)))
+                .extracting(WorkflowRow::status)
+                .containsExactly("COMPLETED");
     }
 
     private static TestRedis redis() {

@@ -7,11 +7,15 @@ import dev.inlay.state.internal.SqlWorkflowIndex;
 import dev.inlay.state.internal.WorkflowIndex;
 import dev.inlay.state.internal.WorkflowTables;
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 import org.sqlite.SQLiteErrorCode;
 import reactor.core.publisher.Mono;
 
 /** Gives the index of workflows the connections of a state store. */
 record IndexConnections(SqliteStateStore store) implements SqlWorkflowIndex.Connections {
+
+    /** SQLite has no codes for these. */
+    private static final Pattern MISSING = Pattern.compile("no such (table|column)|has no column named");
 
     Mono<WorkflowIndex> open(StateTable table, String app) {
         WorkflowTables tables = new WorkflowTables(table.name(), WorkflowTables.Dialect.SQLITE);
@@ -25,7 +29,7 @@ record IndexConnections(SqliteStateStore store) implements SqlWorkflowIndex.Conn
     private static boolean isUnusable(Throwable failure) {
         return failure.getCause() instanceof SQLException cause
                 && ((cause.getErrorCode() & 0xff) == SQLiteErrorCode.SQLITE_READONLY.code
-                        || String.valueOf(cause.getMessage()).contains("no such table"));
+                        || MISSING.matcher(String.valueOf(cause.getMessage())).find());
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.workflow.SharedWorkflowIndex;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
@@ -22,11 +23,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class MySqlStateStoreKitTests extends StateStoreKit implements WorkflowIndexRules {
 
     private static final MySqlServer SERVER = MySqlServer.shared();
+
+    @RegisterExtension
+    final Stores stores = new Stores();
 
     /** Has no TLS. */
     private static MySqlServer other;
@@ -142,5 +147,20 @@ class MySqlStateStoreKitTests extends StateStoreKit implements WorkflowIndexRule
                 .isInstanceOf(IndexUnusableException.class)
                 .hasMessageContaining("CREATE command denied");
         Calls.await(store.close());
+    }
+
+    @Test
+    void instances_create_and_write_the_index_of_workflows_together() {
+        SharedWorkflowIndex.assertIsCreatedTogether(() -> stores.open(SERVER.manifest("index_together")));
+    }
+
+    @Test
+    void an_index_of_workflows_is_unusable_if_another_table_has_its_name() {
+        IndexedStore store = (IndexedStore) stores.open(SERVER.manifest("index_taken"));
+        SERVER.execute("CREATE TABLE index_taken.state_workflows (id integer primary key)");
+
+        assertThat(Calls.failureOf(store.workflowIndex("default/shop").flatMap(index -> index.revisions(List.of("a")))))
+                .isInstanceOf(IndexUnusableException.class)
+                .hasMessageContaining("Unknown column");
     }
 }

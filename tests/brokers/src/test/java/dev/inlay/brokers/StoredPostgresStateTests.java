@@ -10,6 +10,7 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.workflow.StoredWorkflowIndex;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -88,6 +89,16 @@ class StoredPostgresStateTests {
                 .hasMessageContainingAll("format version 99", "up to " + supported, "cure:");
 
         assertThat(database.rows("state")).hasSize(5).isEqualTo(before);
+    }
+
+    @Test
+    void the_index_of_workflows_opens_with_its_rows_and_tombstones() throws Exception {
+        database = LoadedDatabase.of(server, "after-cedbf669/workflow-index-postgresql.sql");
+        store = PostgresStores.create("v2", database.metadata());
+
+        Calls.await(store.init());
+
+        StoredWorkflowIndex.assertOpens(store);
     }
 
     private StoredValue get(String key) {

@@ -107,6 +107,11 @@ final class LoadedStore implements AutoCloseable {
         return built;
     }
 
+    /** The store itself, without a runtime. */
+    StateStore direct() {
+        return direct;
+    }
+
     /** A value under its whole key. */
     StoredValue get(String key) {
         return Objects.requireNonNull(direct.get(new StoreGet(key)).block(LIMIT), key);

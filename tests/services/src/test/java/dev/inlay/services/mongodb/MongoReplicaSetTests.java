@@ -31,12 +31,14 @@ import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.workflow.StoredWorkflowIndex;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.state.StateStoreKit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -220,6 +222,26 @@ class MongoReplicaSetTests extends StateStoreKit implements WorkflowIndexRules {
                         .map(StoreGetResult::key)
                         .collectList()))
                 .containsExactly("k");
+    }
+
+    @Test
+    void aStoredIndexOfWorkflowsOpensUnlessItIsNewer() throws IOException {
+        all(server.workflowIndex()
+                .insertMany(
+                        Files.readAllLines(Path.of("../formats/fixtures/after-cedbf669/workflow-index-mongodb.txt"))
+                                .stream()
+                                .filter(line -> !line.startsWith("#"))
+                                .map(BsonDocument::parse)
+                                .toList()));
+
+        StoredWorkflowIndex.assertOpens(store());
+
+        all(server.workflowIndex().insertOne(BsonDocument.parse("{_id: 'format', version: 99}")));
+        try {
+            StoredWorkflowIndex.assertIsRefused(store());
+        } finally {
+            all(server.workflowIndex().deleteOne(Filters.eq("_id", "format")));
+        }
     }
 
     @Test

@@ -112,6 +112,10 @@ public final class MongoServer implements AutoCloseable {
         return client.getDatabase("daprStore").getCollection("daprCollection", RawBsonDocument.class);
     }
 
+    MongoCollection<BsonDocument> workflowIndex() {
+        return client.getDatabase("daprStore").getCollection("daprCollection_workflows", BsonDocument.class);
+    }
+
     static <T> List<T> all(Publisher<T> results) {
         return Objects.requireNonNull(Flux.from(results).collectList().block(Calls.TIMEOUT));
     }

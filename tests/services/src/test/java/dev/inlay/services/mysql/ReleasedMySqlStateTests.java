@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.workflow.StoredWorkflowIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,5 +47,17 @@ class ReleasedMySqlStateTests {
                 write("shop||order", "2", "216c79fb-0b4f-4cce-844a-6873601edcef", Concurrency.FIRST_WRITE, null)));
         Calls.await(store.set(write("shop||Order", "3")));
         assertThat(read(store, "shop||order")).isEqualTo("2");
+    }
+
+    @Test
+    void the_index_of_workflows_opens_with_its_rows_and_tombstones_unless_it_is_newer() throws IOException {
+        SERVER.execute("CREATE DATABASE released_index; USE released_index;\n"
+                + Files.readString(Path.of("../formats/fixtures/after-cedbf669/workflow-index-mysql.sql")));
+        StateStore store = stores.open(SERVER.manifest("released_index"));
+
+        StoredWorkflowIndex.assertOpens(store);
+
+        SERVER.execute("INSERT INTO released_index.state_workflow_version VALUES (99)");
+        StoredWorkflowIndex.assertIsRefused(store);
     }
 }

@@ -35,12 +35,11 @@ record KeyPattern(String glob, Pattern exact) {
         return new KeyPattern(glob.toString(), Pattern.compile(exact.toString(), Pattern.DOTALL));
     }
 
-    /** The keys that match, each once. Ends early if the subscriber cancels. */
+    /** The keys that match, of which SCAN may repeat some. Ends early if the subscriber cancels. */
     Flux<String> find(RedisConnection link) {
         return link.scan(ScanArgs.Builder.matches(glob).limit(STEP))
                 .filter(key -> exact.matcher(key).matches()
                         && !key.contains(ClusterKeyNames.MARK)
-                        && !key.startsWith(RedisWorkflowIndex.MARK))
-                .distinct();
+                        && !key.startsWith(RedisWorkflowIndex.MARK));
     }
 }

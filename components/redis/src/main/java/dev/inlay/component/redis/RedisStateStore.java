@@ -19,6 +19,7 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.internal.IndexedStore;
+import dev.inlay.state.internal.ScannedStore;
 import dev.inlay.state.internal.WorkflowIndex;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.output.ByteArrayOutput;
@@ -53,7 +54,7 @@ import reactor.core.scheduler.Schedulers;
  * <p>Results arrive on the event loop of the connection ({@link RedisThreads}). Results of bulk calls and failures
  * without a connection may arrive on the subscribing thread.
  */
-final class RedisStateStore implements StateStore, IndexedStore {
+final class RedisStateStore implements StateStore, IndexedStore, ScannedStore {
 
     private static final byte[] DATA = "data".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] VERSION = "version".getBytes(StandardCharsets.US_ASCII);
@@ -234,6 +235,11 @@ final class RedisStateStore implements StateStore, IndexedStore {
 
     @Override
     public Flux<String> keysLike(String pattern) {
+        return scanKeys(pattern).distinct();
+    }
+
+    @Override
+    public Flux<String> scanKeys(String pattern) {
         Opened open = opened;
         return open == null
                 ? Flux.error(failures.notOpen(StateError.GET))

@@ -8,6 +8,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.state.ActorStore;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateStore;
+import dev.inlay.state.internal.ScannedStore;
 import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
@@ -38,7 +39,7 @@ public record StoredWorkflows(ActorStore store, String keyPrefix, Function<Strin
                             : handle.whenReady();
                 })
                 .flatMapMany(ready -> ready.features().contains(StateFeature.KEYS_LIKE)
-                        ? ready.keysLike(StateStore.beginningWith(keyPrefix) + KEY_SUFFIX)
+                        ? keys(ready, StateStore.beginningWith(keyPrefix) + KEY_SUFFIX)
                         : Flux.<String>error(new InlayException(
                                 CommonError.API_UNIMPLEMENTED,
                                 "the state store for actors does not support listing keys, so workflows cannot be listed"
@@ -46,6 +47,10 @@ public record StoredWorkflows(ActorStore store, String keyPrefix, Function<Strin
                 // The collation of a table may ignore case.
                 .filter(key -> key.startsWith(keyPrefix) && key.endsWith(KEY_SUFFIX))
                 .map(key -> key.substring(keyPrefix.length(), key.length() - KEY_SUFFIX.length()));
+    }
+
+    private static Flux<String> keys(StateStore ready, String pattern) {
+        return ready instanceof ScannedStore scanned ? scanned.scanKeys(pattern) : ready.keysLike(pattern);
     }
 
     /** Empty if there is no such workflow. So it is for one that is damaged or signed, which must not hide all others. */

@@ -20,6 +20,7 @@ final class AnnotationFlags {
 
     private static final String INGRESS = "inlay.dev/enable-ingress";
     private static final String SHUTDOWN_DELAY = "inlay.dev/shutdown-delay-seconds";
+    private static final String DAPR_REMINDERS = "inlay.dev/workflows-dapr-reminders";
 
     /** A global option of all commands. After annotate it sets the annotation, as in Dapr's command line. */
     private static final String LOG_AS_JSON = "log-as-json";
@@ -114,7 +115,7 @@ final class AnnotationFlags {
     static Stream<String> supportedAnnotations() {
         return Stream.concat(
                 Stream.of(TEXTS, NUMBERS, BOOLEANS).flatMap(List::stream).map(name -> PREFIX + name),
-                Stream.of(RUNTIME, INGRESS, SHUTDOWN_DELAY));
+                Stream.of(RUNTIME, INGRESS, SHUTDOWN_DELAY, DAPR_REMINDERS));
     }
 
     static void addTo(CommandSpec spec) {
@@ -124,13 +125,7 @@ final class AnnotationFlags {
                 option(name).paramLabel("NUMBER").type(Integer.class).build()));
         BOOLEANS.stream()
                 .filter(name -> !name.equals(LOG_AS_JSON))
-                .forEach(name -> spec.addOption(option(name)
-                        .type(Boolean.class)
-                        .arity("0..1")
-                        .fallbackValue("true")
-                        .hideParamSyntax(true)
-                        .paramLabel("")
-                        .build()));
+                .forEach(name -> spec.addOption(asBoolean(option(name))));
         spec.addOption(OptionSpec.builder("--runtime")
                 .paramLabel("KIND")
                 .type(String.class)
@@ -146,6 +141,17 @@ final class AnnotationFlags {
                 .type(Integer.class)
                 .description(SHUTDOWN_DELAY)
                 .build());
+        spec.addOption(asBoolean(OptionSpec.builder(flag(DAPR_REMINDERS)).description(DAPR_REMINDERS)));
+    }
+
+    /** An option that means {@code true} without a value, and also takes {@code =false}. */
+    private static OptionSpec asBoolean(OptionSpec.Builder option) {
+        return option.type(Boolean.class)
+                .arity("0..1")
+                .fallbackValue("true")
+                .hideParamSyntax(true)
+                .paramLabel("")
+                .build();
     }
 
     private static String flag(String annotation) {
@@ -184,7 +190,7 @@ final class AnnotationFlags {
             checkOneOf("--runtime", runtime, Set.of("embedded", "sidecar"));
             annotations.put(RUNTIME, runtime);
         }
-        for (String annotation : List.of(INGRESS, SHUTDOWN_DELAY)) {
+        for (String annotation : List.of(INGRESS, SHUTDOWN_DELAY, DAPR_REMINDERS)) {
             Object value = parsed.matchedOptionValue(flag(annotation), null);
             if (value != null) {
                 annotations.put(annotation, value.toString());

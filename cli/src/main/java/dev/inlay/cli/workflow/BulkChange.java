@@ -80,12 +80,26 @@ final class BulkChange {
                         subject + "(" + Cells.printable(current.get().name()) + ", " + status + ") would be "
                                 + change.participle());
             }
-            client.change(id, change.verb(), change.request());
-            return new Outcome(Kind.CHANGED, subject + change.participle() + " successfully");
+            return send(id)
+                    ? new Outcome(Kind.CHANGED, subject + change.participle() + " successfully")
+                    : new Outcome(Kind.SKIPPED, subject + "no longer matches");
         } catch (FailedRequestException e) {
             return new Outcome(
                     e instanceof RefusedException ? Kind.REFUSED : Kind.ERROR,
                     "Cannot " + change.verb() + " '" + id + "': " + e.messageWithHint());
+        }
+    }
+
+    /** Returns false if the workflow has just stopped matching, as a child does when its parent is purged at the same time. */
+    private boolean send(String id) throws FailedRequestException {
+        try {
+            client.change(id, change.verb(), change.request());
+            return true;
+        } catch (RefusedException e) {
+            if (query != null && client.find(id).filter(query::matches).isEmpty()) {
+                return false;
+            }
+            throw e;
         }
     }
 

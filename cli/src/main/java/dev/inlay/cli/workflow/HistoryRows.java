@@ -75,6 +75,10 @@ final class HistoryRows {
         return rows;
     }
 
+    static boolean isTask(JsonObject event) {
+        return TASKS.contains(typeName(typeField(event)));
+    }
+
     private static String typeField(JsonObject event) {
         return event.fields().keySet().stream()
                 .map(String::valueOf)

@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.local.FailedRequestException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,8 @@ final class RerunWorkflow extends Subcommand {
     @Option(
             names = {"-e", "--event-id"},
             paramLabel = "N",
-            description = "The EVENTID of an activity, timer or child in its history. Default: 0, the first.")
-    private int eventId;
+            description = "The EVENTID of an activity, timer or child in its history. Default: the first.")
+    private @Nullable Integer eventId;
 
     @Option(
             names = "--new-instance-id",
@@ -35,17 +36,16 @@ final class RerunWorkflow extends Subcommand {
     @Override
     Action prepare() throws UsageException {
         String checked = Arguments.segment("ID", id);
-        if (eventId < 0) {
+        if (eventId != null && eventId < 0) {
             throw new UsageException(
                     "--event-id is " + eventId + " (expected: an EVENTID from inlay workflow history)");
         }
-        Map<String, Object> request = new LinkedHashMap<>();
-        request.put("eventId", eventId);
+        Map<String, Object> options = new LinkedHashMap<>();
         if (newId != null) {
-            request.put("newInstanceId", Arguments.segment("--new-instance-id", newId));
+            options.put("newInstanceId", Arguments.segment("--new-instance-id", newId));
         }
         if (input != null) {
-            request.put("input", Arguments.payload("--input", input));
+            options.put("input", Arguments.payload("--input", input));
         }
         return client -> {
             Workflow source = client.get(checked);
@@ -53,10 +53,23 @@ final class RerunWorkflow extends Subcommand {
                 throw new RefusedException("The workflow '" + id + "' is " + source.status()
                         + " (expected: one that has ended). Wait for its end, or terminate it");
             }
+            Map<String, Object> request = new LinkedHashMap<>();
+            request.put("eventId", eventId == null ? firstTask(client) : eventId);
+            request.putAll(options);
             terminal()
                     .info("Rerunning workflow instance: "
                             + client.change(checked, "rerun", request).text("instanceId"));
             return 0;
         };
+    }
+
+    /** Some SDKs number their tasks from 0, and others from 1. */
+    private int firstTask(WorkflowClient client) throws FailedRequestException {
+        return client.history(id).objects("events").stream()
+                .filter(HistoryRows::isTask)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException("The workflow '" + id
+                        + "' has no activity, timer or child to rerun from. To start it again: inlay workflow run"))
+                .number("eventId");
     }
 }

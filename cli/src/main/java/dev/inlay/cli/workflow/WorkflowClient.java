@@ -38,6 +38,12 @@ final class WorkflowClient {
         this.namespace = namespace;
     }
 
+    /** Asks a runtime for its app id. Empty if it does not tell, as when its API rules deny the metadata. */
+    static Optional<String> appIdOf(ApiConnection api) throws FailedRequestException {
+        ApiResponse response = api.send("GET", "v1.0/metadata", "application/json", new byte[0], TIMEOUT);
+        return Optional.of(Cells.printable(json(response).text("id"))).filter(id -> !id.isEmpty());
+    }
+
     String appId() {
         return appId;
     }

@@ -33,6 +33,8 @@ import picocli.CommandLine.ScopeType;
         })
 public final class WorkflowCommand {
 
+    private static final int MAX_PORT = 65_535;
+
     final Terminal terminal;
     final Path workingDirectory;
     private final Map<String, String> environment;
@@ -63,6 +65,13 @@ public final class WorkflowCommand {
             description = "Use the Unix domain socket of the API in this folder, as given to inlay run.")
     private @Nullable Path socketFolder;
 
+    @Option(
+            names = "--dapr-http-port",
+            paramLabel = "PORT",
+            scope = ScopeType.INHERIT,
+            description = "Use the API on this local port, for a runtime that inlay run has not started.")
+    private @Nullable Integer port;
+
     public WorkflowCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         this.terminal = terminal;
         this.environment = environment;
@@ -70,14 +79,34 @@ public final class WorkflowCommand {
     }
 
     /** Runs an action with the application, and returns its exit code. Prints a failure and returns 1. */
-    int execute(Subcommand.Action action) {
-        if (kubernetes) {
+    int execute(Subcommand.Action action) throws UsageException {
+        if (port != null) {
+            return executeOnPort(action, port);
+        } else if (kubernetes) {
             return ApiTunnel.execute(environment, terminal, namespace, appId, (id, api) -> execute(action, id, api));
         }
         try {
             LocalApplications applications = LocalApplications.of(environment);
             String id = appId == null ? onlyOne(applications.appIds()) : appId;
             return execute(action, id, connect(applications, id));
+        } catch (FailedRequestException e) {
+            return fail(e);
+        }
+    }
+
+    private int executeOnPort(Subcommand.Action action, int number) throws UsageException {
+        if (number < 1 || number > MAX_PORT) {
+            throw new UsageException("--dapr-http-port is " + number + " (expected: 1 to " + MAX_PORT + ")");
+        } else if (appId != null || kubernetes || socketFolder != null) {
+            throw new UsageException("--dapr-http-port chooses the application (expected: no --app-id, -k or -u)");
+        }
+        ApiConnection api = ApiConnection.toPort(
+                number,
+                "Nothing answers on port " + number
+                        + " (expected: the HTTP port of a sidecar, or of the starter with inlay.api.enabled=true)",
+                environment);
+        try {
+            return execute(action, WorkflowClient.appIdOf(api).orElse("localhost:" + number), api);
         } catch (FailedRequestException e) {
             return fail(e);
         }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -39,6 +40,7 @@ class WorkflowCommandTests {
     private static final String INSTANCES = "/v1.0-alpha1/workflows/inlay/instances";
 
     private final Map<String, String> responses = new ConcurrentHashMap<>();
+    private final Map<String, String> firstResponses = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
     @TempDir
@@ -87,7 +89,8 @@ class WorkflowCommandTests {
                 .replace(INSTANCES, "~")
                 .strip();
         requests.add(request);
-        String response = responses.getOrDefault(request, "500 not scripted");
+        String response = Objects.requireNonNullElse(
+                firstResponses.remove(request), responses.getOrDefault(request, "500 not scripted"));
         byte[] content = response.substring(3).strip().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(
                 Integer.parseInt(response.substring(0, 3)), content.length == 0 ? -1 : content.length);
@@ -131,6 +134,34 @@ class WorkflowCommandTests {
         assertThat(inlay("workflow", "get", "a").output()).contains("--app-id with one of billing, shop");
         assertThat(inlay("workflow", "get", "a", "-a", "shpo").output()).contains("Did you mean shop?");
         assertThat(inlay("wf", "-a", "shop", "get", "a")).isEqualTo(get.expected());
+    }
+
+    @Test
+    void aRuntimeThatIsNotRegisteredIsReachedByItsPort() throws IOException {
+        register();
+        script("list-nothing.txt");
+        String port = "--dapr-http-port=" + api.getAddress().getPort();
+
+        assertThat(inlay("workflow", "list", port).output()).contains("No workflow found for app ID \"localhost:");
+
+        responses.put("GET /v1.0/metadata", "200 {\"id\":\"billing\"}");
+        assertThat(inlay("workflow", "list", port).output()).contains("No workflow found for app ID \"billing\"");
+    }
+
+    @Test
+    void aChildThatIsPurgedWithItsParentIsSkipped() {
+        String child = "{\"instanceId\":\"child\",\"status\":\"FAILED\"}";
+        String gone = "404 {\"errorCode\":\"ERR_INSTANCE_ID_NOT_FOUND\"}";
+        responses.put("GET /v1.0-alpha1/workflows?status=FAILED&limit=1000", "200 {\"instances\":[" + child + "]}");
+        firstResponses.put("GET ~/child", "200 " + child);
+        responses.put("GET ~/child", gone);
+        responses.put("POST ~/child/purge {\"force\":false,\"recursive\":true}", gone);
+
+        Result result = inlay("workflow", "purge", "-s", "FAILED", "--recursive");
+
+        assertThat(requests).containsAll(responses.keySet());
+        assertThat(result.output()).contains("0 of 1 workflows purged, 1 skipped");
+        assertThat(result.exitCode()).isZero();
     }
 
     @Test

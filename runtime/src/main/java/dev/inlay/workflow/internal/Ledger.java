@@ -39,7 +39,7 @@ final class Ledger {
     }
 
     private boolean isAhead(Obligation obligation) {
-        return parts.writesDaprReminders() && obligation.needsGuard() && obligation.kind() != Kind.SCHEDULE_PURGE;
+        return parts.writesDaprReminders() && obligation.needsGuard();
     }
 
     /** What storing these events owes: the timer of a start in the future. */

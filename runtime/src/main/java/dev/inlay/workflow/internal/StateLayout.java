@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import java.util.Set;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -36,6 +37,8 @@ final class StateLayout {
     private static final String RECENT_EVENTS = "inlay.recent-events";
     private static final String HISTORY = "history-";
     private static final String INBOX = "inbox-";
+
+    static final List<String> OPTIONAL = List.of(CUSTOM_STATUS, PROPAGATED_HISTORY, RECENT_EVENTS);
 
     /** daprd does not purge the key, and its content matters for minutes. */
     private static final Map<String, String> EXPIRING = Map.of("ttlInSeconds", "3600");
@@ -120,11 +123,12 @@ final class StateLayout {
                 .toByteArray());
     }
 
-    static Writes purge(Instance instance) {
+    /** @param present those of the {@link #OPTIONAL} keys that exist. Some stores refuse to delete others */
+    static Writes purge(Instance instance, Set<String> present) {
         List<StateChange> obsolete = new ArrayList<>();
         delete(obsolete, HISTORY, 0, instance.history().events().size());
         delete(obsolete, INBOX, 0, instance.inbox().size());
-        List<StateChange> atomic = Stream.of(CUSTOM_STATUS, PROPAGATED_HISTORY, RECENT_EVENTS)
+        List<StateChange> atomic = present.stream()
                 .map(key -> new StateChange(key, null, Map.of()))
                 .toList();
         return new Writes(List.of(), atomic, obsolete, null);

@@ -271,6 +271,10 @@ final class WorkflowActor {
         Run run = instance.run();
         if (run == null) {
             throw Refusal.NOT_FOUND.exception();
+        } else if (purge.isByRetention() && steps.isInboxDue() && instance.history().stall() == null) {
+            // With Dapr's reminders, a short retention can be over before the commit of the last step.
+            mailbox.hold(letter);
+            return;
         } else if (!instance.hasEnded() && !purge.force()) {
             throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
         } else if (instance.hasEnded()

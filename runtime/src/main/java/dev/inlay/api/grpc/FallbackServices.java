@@ -12,6 +12,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class FallbackServices extends HandlerRegistry {
     private final MissingFeature missing = new MissingFeature("some newer methods of Dapr's API");
     private final ApiBackend backend;
     private final int maxSize;
+    private final Map<String, ServerMethodDefinition<?, ?>> ofTaskHub = new ConcurrentHashMap<>();
     private volatile @Nullable TaskHubService taskHub;
 
     /** @param maxSize of a request, in bytes */
@@ -38,21 +41,29 @@ final class FallbackServices extends HandlerRegistry {
     }
 
     @Override
+    public ServerMethodDefinition<?, ?> lookupMethod(String methodName, @Nullable String authority) {
+        ServerMethodDefinition<?, ?> known = ofTaskHub.get(methodName);
+        return known == null ? define(methodName, authority) : known;
+    }
+
     @SuppressWarnings("unchecked") // The proxy passes on bytes.
-    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String methodName, @Nullable String authority) {
+    private ServerMethodDefinition<?, ?> define(String methodName, @Nullable String authority) {
         var proxied = (ServerMethodDefinition<byte[], byte[]>) backend.proxy().lookupMethod(methodName, authority);
         String service = MethodDescriptor.extractFullServiceName(methodName);
         if (!TASK_HUB.equals(service) && !DaprGrpc.SERVICE_NAME.equals(service)) {
             return proxied;
         }
-        return proxied.withServerCallHandler((call, headers) -> {
+        MethodDescriptor<byte[], byte[]> typed = proxied.getMethodDescriptor().toBuilder()
+                .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+                .build();
+        ServerMethodDefinition<?, ?> definition = proxied.withServerCallHandler((call, headers) -> {
             if (APP_IDS.stream().anyMatch(headers::containsKey)) {
                 return proxied.getServerCallHandler().startCall(call, headers);
             }
             ServerCallHandler<byte[], byte[]> own =
                     TASK_HUB.equals(service) ? taskHub().handler(methodName) : null;
             if (own != null) {
-                return own.startCall(new TypedCall(call), headers);
+                return own.startCall(new TypedCall(call, typed), headers);
             }
             call.close(
                     Status.UNIMPLEMENTED.withDescription(
@@ -60,6 +71,11 @@ final class FallbackServices extends HandlerRegistry {
                     new Metadata());
             return new ServerCall.Listener<>() {};
         });
+        TaskHubService created = taskHub;
+        if (created != null && created.handler(methodName) != null) {
+            ofTaskHub.put(methodName, definition);
+        }
+        return definition;
     }
 
     /** It has no state of its own, so two threads may each create one. */
@@ -75,15 +91,16 @@ final class FallbackServices extends HandlerRegistry {
     /** gRPC's stubs accept only calls whose client is known to send one message. */
     private static final class TypedCall extends SimpleForwardingServerCall<byte[], byte[]> {
 
-        TypedCall(ServerCall<byte[], byte[]> call) {
+        private final MethodDescriptor<byte[], byte[]> method;
+
+        TypedCall(ServerCall<byte[], byte[]> call, MethodDescriptor<byte[], byte[]> method) {
             super(call);
+            this.method = method;
         }
 
         @Override
         public MethodDescriptor<byte[], byte[]> getMethodDescriptor() {
-            return super.getMethodDescriptor().toBuilder()
-                    .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
-                    .build();
+            return method;
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.WorkflowEngine;
 import dev.inlay.workflow.internal.Workflows;
+import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import java.util.Objects;
 import reactor.core.publisher.Mono;
@@ -38,7 +39,7 @@ final class WorkflowAdminCalls {
         return switch (route) {
             case WorkflowAdminEndpoints.GET -> describe(engine, id, "true".equals(call.query("explain")));
             case WorkflowAdminEndpoints.HISTORY ->
-                workflows.status(id).zipWith(workflows.history(id), WorkflowAdminResponses::history);
+                workflows.read(id).filter(Instance::exists).map(WorkflowAdminResponses::history);
             case WorkflowAdminEndpoints.SUSPEND ->
                 workflows
                         .suspend(id, WorkflowAdminRequests.suspend(body))
@@ -64,11 +65,9 @@ final class WorkflowAdminCalls {
 
     /** @param isExplaining whether to ask the host of the workflow why it is stuck, which can take a second */
     private static Mono<InvokeResponse> describe(WorkflowEngine engine, String id, boolean isExplaining) {
-        return engine.client().status(id).flatMap(status -> {
-            Mono<String> stuck = isExplaining ? engine.hindranceOf(status).defaultIfEmpty("") : Mono.just("");
-            return engine.client()
-                    .history(id)
-                    .zipWith(stuck, (events, reason) -> WorkflowAdminResponses.status(status, events, reason));
+        return engine.client().read(id).filter(Instance::exists).flatMap(instance -> {
+            Mono<String> stuck = isExplaining ? engine.hindranceOf(instance.metadata()) : Mono.empty();
+            return stuck.defaultIfEmpty("").map(reason -> WorkflowAdminResponses.status(instance, reason));
         });
     }
 

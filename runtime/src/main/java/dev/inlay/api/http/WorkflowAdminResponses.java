@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Writes the responses of {@link WorkflowAdminEndpoints}. */
@@ -28,8 +30,10 @@ final class WorkflowAdminResponses {
         return object(json -> json.writeNumberField("purged", count));
     }
 
-    /** Has the fields of a result of a search, and more. Tags and the reason of a stall are only in the events. */
-    static InvokeResponse status(WorkflowMetadata status, List<HistoryEvent> events, String stuck) {
+    /** Has the fields of a result of a search, and more. */
+    static InvokeResponse status(Instance instance, String stuck) {
+        WorkflowMetadata status = instance.metadata();
+        ExecutionStalledEvent stall = instance.history().stall();
         return object(json -> {
             json.writeStringField("instanceId", status.getInstanceId());
             json.writeStringField("name", status.getName());
@@ -49,22 +53,21 @@ final class WorkflowAdminResponses {
                 Json.writeDocument(json, utf8(PRINTER.print(status.getFailureDetails())));
             }
             writeIfSet(json, "stuck", stuck);
-            writeTags(json, events);
-            if (!events.isEmpty() && events.get(events.size() - 1).hasExecutionStalled()) {
-                writeStall(json, events.get(events.size() - 1).getExecutionStalled());
+            writeStart(json, Objects.requireNonNull(instance.start()).getExecutionStarted());
+            if (stall != null) {
+                writeStall(json, stall);
             }
         });
     }
 
-    private static void writeTags(JsonGenerator json, List<HistoryEvent> events) throws IOException {
-        for (HistoryEvent event : events) {
-            if (event.hasExecutionStarted()) {
-                json.writeFieldName("tags");
-                Json.writeStrings(
-                        json, new TreeMap<>(event.getExecutionStarted().getTagsMap()));
-                return;
-            }
+    private static void writeStart(JsonGenerator json, ExecutionStartedEvent start) throws IOException {
+        if (start.hasScheduledStartTimestamp()) {
+            json.writeStringField(
+                    "startTime",
+                    Events.instant(start.getScheduledStartTimestamp()).toString());
         }
+        json.writeFieldName("tags");
+        Json.writeStrings(json, new TreeMap<>(start.getTagsMap()));
     }
 
     private static void writeStall(JsonGenerator json, ExecutionStalledEvent stall) throws IOException {
@@ -75,12 +78,13 @@ final class WorkflowAdminResponses {
     }
 
     /** The events are in the JSON mapping of protobuf. */
-    static InvokeResponse history(WorkflowMetadata status, List<HistoryEvent> events) {
+    static InvokeResponse history(Instance instance) {
+        WorkflowMetadata status = instance.metadata();
         return object(json -> {
             json.writeStringField("instanceId", status.getInstanceId());
             json.writeStringField("name", status.getName());
             json.writeArrayFieldStart("events");
-            for (HistoryEvent event : events) {
+            for (HistoryEvent event : instance.history().events()) {
                 Json.writeDocument(json, utf8(PRINTER.print(event)));
             }
             json.writeEndArray();

@@ -175,8 +175,11 @@ final class Debts {
 
     /** A call can also wait without failing, as for a host of its actor. */
     private Mono<Void> watched(Obligation obligation, Mono<Void> call) {
-        return Overdue.watch(
-                call, SLOW_CALL, time, () -> report(obligation, new TimeoutException("there is no answer")));
+        // Often enough to renew the entry of the hindrances.
+        Mono<Void> watchdog = Flux.interval(SLOW_CALL, Guard.DELAY, time.scheduler())
+                .doOnNext(tick -> report(obligation, new TimeoutException("there is no answer")))
+                .then();
+        return Mono.firstWithSignal(call, watchdog);
     }
 
     private <T> Mono<T> retried(Mono<T> work, Obligation obligation, BooleanSupplier isWanted) {

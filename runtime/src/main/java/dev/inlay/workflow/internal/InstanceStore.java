@@ -148,7 +148,9 @@ final class InstanceStore {
     }
 
     Mono<Void> purge(Instance instance) {
-        return peek.apply(StateLayout.OPTIONAL).flatMap(found -> write(StateLayout.purge(instance, found.keySet()))).doOnSuccess(done -> state.holds(0));
+        return peek.apply(StateLayout.OPTIONAL)
+                .flatMap(found -> write(StateLayout.purge(instance, found.keySet())))
+                .doOnSuccess(done -> state.holds(0));
     }
 
     private Mono<Void> write(StateLayout.Writes writes) {

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.Alarm;
 import dev.inlay.protocol.internal.workflow.ActivityReport;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
@@ -9,7 +10,9 @@ import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Events;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -35,8 +38,10 @@ final class LocalActivities {
 
     private final Worker worker;
     private final Messenger messenger;
+    private final Function<String, @Nullable WorkflowActor> active;
     private final Hindrances hindrances;
     private final int slots;
+    private final Alarm watchdog;
     private final TimeSource time;
     private final Sinks.Empty<Void> drained = Sinks.empty();
 
@@ -50,7 +55,7 @@ final class LocalActivities {
      * @param ran completes when the code has ended, and fails if it could not be run
      * @param delivered completes when the workflow has stored the result, or does not want it
      */
-    record Execution(Activity activity, Mono<Void> ran, Mono<Void> delivered) {}
+    record Execution(Activity activity, long startNanos, Mono<Void> ran, Mono<Void> delivered) {}
 
     private record Key(String appId, long generation, String executionId, int taskId) {}
 
@@ -61,11 +66,20 @@ final class LocalActivities {
         @Nullable Disposable reports;
     }
 
-    LocalActivities(Worker worker, Messenger messenger, Hindrances hindrances, int slots, TimeSource time) {
+    /** @param active returns the activation of a workflow in this instance */
+    LocalActivities(
+            Worker worker,
+            Messenger messenger,
+            Function<String, @Nullable WorkflowActor> active,
+            Hindrances hindrances,
+            int slots,
+            TimeSource time) {
+        this.active = active;
         this.worker = worker;
         this.messenger = messenger;
         this.hindrances = hindrances;
         this.slots = slots;
+        this.watchdog = new Alarm(this::reportOverdue, Guard.DELAY, time);
         this.time = time;
     }
 
@@ -98,7 +112,7 @@ final class LocalActivities {
     Execution run(Activity activity) {
         Sinks.Empty<Void> ran = Sinks.empty();
         Sinks.Empty<Void> delivered = Sinks.empty();
-        Execution execution = new Execution(activity, ran.asMono(), delivered.asMono());
+        Execution execution = new Execution(activity, time.nanoTime(), ran.asMono(), delivered.asMono());
         synchronized (this) {
             Execution known = find(activity);
             if (known != null) {
@@ -111,7 +125,8 @@ final class LocalActivities {
                     .put(key(activity), execution);
             count++;
         }
-        Overdue.watch(worker.run(activity), OVERDUE_AFTER, time, () -> reportOverdue(activity))
+        watchdog.checkIn(OVERDUE_AFTER.toNanos());
+        worker.run(activity)
                 .doOnSuccess(response -> ran.tryEmitEmpty())
                 .doOnError(HinderedException.class, error -> hindrances.report(activity.instanceId(), error))
                 .doOnError(ran::tryEmitError)
@@ -119,6 +134,23 @@ final class LocalActivities {
                 .doOnTerminate(() -> remove(execution))
                 .subscribe(null, delivered::tryEmitError, delivered::tryEmitEmpty);
         return execution;
+    }
+
+    private void reportOverdue() {
+        List<Execution> all;
+        synchronized (this) {
+            all = running.values().stream()
+                    .flatMap(each -> each.executions.values().stream())
+                    .toList();
+        }
+        for (Execution execution : all) {
+            Duration left = OVERDUE_AFTER.minus(time.since(execution.startNanos()));
+            if (left.compareTo(Duration.ZERO) <= 0) {
+                reportOverdue(execution.activity());
+            }
+            // A report must be renewed.
+            watchdog.checkIn(left.toNanos());
+        }
     }
 
     private void reportOverdue(Activity activity) {
@@ -138,13 +170,19 @@ final class LocalActivities {
                 .subscribe();
     }
 
+    /** Most workflows are still active here, and get the result without the cost of an actor's call. */
     private Mono<Void> deliver(Activity activity, HistoryEvent result) {
+        Arrival arrival = new Arrival(result, activity.generation(), activity.executionId());
+        WorkflowActor workflow = messenger.isOwn(activity.appId()) ? active.apply(activity.instanceId()) : null;
+        return workflow == null
+                ? call(activity, arrival)
+                : workflow.receive(new Letter.Event(arrival)).onErrorResume(refused -> call(activity, arrival));
+    }
+
+    private Mono<Void> call(Activity activity, Arrival arrival) {
         long start = time.nanoTime();
         return messenger
-                .deliverIfExists(
-                        activity.appId(),
-                        activity.instanceId(),
-                        new Arrival(result, activity.generation(), activity.executionId()))
+                .deliverIfExists(activity.appId(), activity.instanceId(), arrival)
                 .doOnError(error -> {
                     if (time.since(start).compareTo(PATIENCE) > 0) {
                         hindrances.report(
@@ -208,5 +246,6 @@ final class LocalActivities {
     void close() {
         isDraining = true;
         isClosed = true;
+        watchdog.close();
     }
 }

@@ -271,7 +271,9 @@ final class WorkflowActor {
         Run run = instance.run();
         if (run == null) {
             throw Refusal.NOT_FOUND.exception();
-        } else if (purge.isByRetention() && steps.isInboxDue() && instance.history().stall() == null) {
+        } else if (purge.isByRetention()
+                && steps.isInboxDue()
+                && instance.history().stall() == null) {
             // With Dapr's reminders, a short retention can be over before the commit of the last step.
             mailbox.hold(letter);
             return;

@@ -14,6 +14,7 @@ import dev.inlay.workflow.internal.search.StoredWorkflows;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
@@ -55,8 +56,8 @@ public final class WorkflowEngine {
         Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);
         WorkflowAccess access = new WorkflowAccess(
                 context.app(), policies, actor -> InstanceStore.peek(actor, actors), observer.listener());
-        this.activities =
-                new LocalActivities(worker, messenger, hindrances, LimitedWorker.activitySlots(settings), time);
+        this.activities = new LocalActivities(
+                worker, messenger, this::findActive, hindrances, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, time);
         Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
         this.search = new WorkflowSearch(indexer);
@@ -123,6 +124,10 @@ public final class WorkflowEngine {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
                     .info("The last workflow worker has disconnected. Workflows wait until an instance has one");
         }
+    }
+
+    private @Nullable WorkflowActor findActive(String instanceId) {
+        return workflows.find(instanceId);
     }
 
     private void deliverLate(Activity activity, ActivityResponse reply) {

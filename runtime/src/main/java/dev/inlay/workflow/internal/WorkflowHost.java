@@ -62,6 +62,11 @@ final class WorkflowHost implements ActorHosts.Streaming {
         return active.computeIfAbsent(key.id(), id -> new WorkflowActor(key, actors, parts));
     }
 
+    /** Null unless the workflow is active here. */
+    @Nullable WorkflowActor find(String instanceId) {
+        return active.get(instanceId);
+    }
+
     /** Null unless the workflow is active here, and exists. */
     @Nullable WorkflowMetadata status(String instanceId) {
         WorkflowActor actor = active.get(instanceId);

@@ -236,7 +236,8 @@ public final class Workflows {
                 .events());
     }
 
-    private Mono<Instance> read(String instanceId) {
+    /** Everything that is stored of a workflow, which may not exist. */
+    public Mono<Instance> read(String instanceId) {
         return InstanceStore.peek(types.workflow(instanceId), actors);
     }
 

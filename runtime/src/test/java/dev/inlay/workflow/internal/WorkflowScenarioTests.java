@@ -516,6 +516,19 @@ class WorkflowScenarioTests {
         }
 
         @Test
+        void aRetentionOfZeroLeavesNothing() {
+            lab.settings =
+                    new WorkflowSettings(lab.settings.writesDaprReminders(), 0, 0, Map.of("completed", Duration.ZERO));
+            lab.killAll();
+
+            IntStream.range(0, 20).forEach(number -> lab.start("sequence", "w" + number, "1"));
+            lab.pass(MINUTE);
+
+            assertThat(lab.activities).hasSize(20);
+            assertThat(lab.keys()).isEmpty();
+        }
+
+        @Test
         void aRerunRepeatsOnlyWhatFollowsItsEvent() {
             lab.start("sequence", "a", "3");
             lab.output("a");

@@ -11,6 +11,7 @@ import dev.inlay.benchmarks.start.StartupBenchmark;
 import dev.inlay.benchmarks.state.StateBenchmark;
 import dev.inlay.benchmarks.table.Row;
 import dev.inlay.benchmarks.table.Table;
+import dev.inlay.benchmarks.workflow.WorkflowBenchmark;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ public final class Benchmarks {
         all.put("state", List.of(StateBenchmark::onRedis, StateBenchmark::onPostgres));
         all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres));
         all.put("pubsub", List.of(EventBenchmark::onRedis, EventBenchmark::onKafka));
+        all.put("workflows", List.of(WorkflowBenchmark::onRedis, WorkflowBenchmark::onPostgres));
         all.put("growth", List.of(GrowthBenchmark::run));
         all.put("footprint", List.of(FootprintBenchmark::run));
         all.put("startup", List.of(StartupBenchmark::run));

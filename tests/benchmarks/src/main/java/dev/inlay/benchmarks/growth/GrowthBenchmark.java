@@ -5,6 +5,7 @@ import dev.inlay.benchmarks.rig.Settings;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Figure;
 import dev.inlay.benchmarks.table.Row;
+import dev.inlay.benchmarks.workflow.WorkflowDeployment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -43,7 +44,15 @@ public final class GrowthBenchmark {
                     new Label("bulk save of %s keys on Redis", TIME),
                     new Label("bulk get of %s keys on Redis", TIME),
                     new Label("bulk publish of %s events on Redis", TIME),
-                    MEMORY));
+                    MEMORY),
+            new Scenario(
+                    Workflows::start,
+                    Map.of(WorkflowDeployment.FAST_MODE, Workflows::startFast),
+                    100,
+                    List.of(
+                            new Label("workflow of %s activities in sequence", TIME),
+                            new Label("workflow of %s concurrent activities", TIME),
+                            new Label("%s sleeping workflows, started and woken", TIME))));
 
     private GrowthBenchmark() {}
 
@@ -54,19 +63,20 @@ public final class GrowthBenchmark {
         Trial start(Rig rig, Path sidecar) throws IOException;
     }
 
-    private record Scenario(Start programs, int usualSize, List<Label> labels) {
+    /** @param sidecarModes other ways to start Inlay's sidecar, by name; each gets rows of its own, which repeat daprd's figures */
+    private record Scenario(Start programs, Map<String, Start> sidecarModes, int usualSize, List<Label> labels) {
 
         Scenario(Start programs, int usualSize, Label... labels) {
-            this(programs, usualSize, List.of(labels));
+            this(programs, Map.of(), usualSize, List.of(labels));
         }
 
         String work(Label label) {
             return label.work().formatted(String.format(Locale.ROOT, "%,d → %,d", usualSize, 10 * usualSize));
         }
 
-        List<Figure> measure(Settings settings, Path sidecar) throws IOException {
+        List<Figure> measure(Settings settings, Start start, Path sidecar) throws IOException {
             try (Rig rig = new Rig(settings)) {
-                Trial trial = programs.start(rig, sidecar);
+                Trial trial = start.start(rig, sidecar);
                 trial.warmUp(usualSize);
                 List<Double> usual = trial.run(usualSize);
                 List<Double> tenfold = trial.run(10 * usualSize);
@@ -86,11 +96,23 @@ public final class GrowthBenchmark {
             }
             Map<Contender, List<Figure>> figures = new EnumMap<>(Contender.class);
             for (Map.Entry<Contender, Path> program : settings.sidecars().entrySet()) {
-                figures.put(program.getKey(), scenario.measure(settings, program.getValue()));
+                figures.put(program.getKey(), scenario.measure(settings, scenario.programs(), program.getValue()));
             }
-            for (int row = 0; row < works.length; row++) {
-                rows.accept(new Row(works[row], scenario.labels().get(row).unit(), figuresOf(row, figures)));
+            report(scenario, "", figures, rows);
+            for (Map.Entry<String, Start> mode : scenario.sidecarModes().entrySet()) {
+                if (settings.includes(Contender.SIDECAR)) {
+                    figures.put(Contender.SIDECAR, scenario.measure(settings, mode.getValue(), settings.sidecar()));
+                    report(scenario, ", " + mode.getKey(), figures, rows);
+                }
             }
+        }
+    }
+
+    private static void report(
+            Scenario scenario, String suffix, Map<Contender, List<Figure>> figures, Consumer<Row> rows) {
+        for (int row = 0; row < scenario.labels().size(); row++) {
+            Label label = scenario.labels().get(row);
+            rows.accept(new Row(scenario.work(label) + suffix, label.unit(), figuresOf(row, figures)));
         }
     }
 

@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Measures contenders in turns, so that a change of the machine's speed affects all of them alike. */
 public final class Comparison {
@@ -23,11 +26,18 @@ public final class Comparison {
 
     private final Settings settings;
     private final Consumer<Row> rows;
+    private final Pace pace;
     private final Map<Contender, Entrant> entrants = new EnumMap<>(Contender.class);
+    private final Map<String, Entrant> sidecarModes = new LinkedHashMap<>();
 
     public Comparison(Rig rig, Consumer<Row> rows) {
+        this(rig, rows, Pace.SHORT_CALLS);
+    }
+
+    public Comparison(Rig rig, Consumer<Row> rows, Pace pace) {
         this.settings = rig.settings();
         this.rows = rows;
+        this.pace = pace;
     }
 
     /** Starts the programs of a contender. */
@@ -40,6 +50,13 @@ public final class Comparison {
     public void add(Contender contender, Start start) throws IOException {
         if (settings.includes(contender)) {
             entrants.put(contender, start.start());
+        }
+    }
+
+    /** Starts Inlay's sidecar in another mode. It takes turns with the others, and gets rows of its own that repeat their figures. */
+    public void addSidecarMode(String mode, Start start) throws IOException {
+        if (settings.includes(Contender.SIDECAR)) {
+            sidecarModes.put(mode, start.start());
         }
     }
 
@@ -78,7 +95,7 @@ public final class Comparison {
     private void countAllocation(String work) throws IOException {
         Map<Contender, Figure> figures = new EnumMap<>(Contender.class);
         for (Run run : runs(work)) {
-            if (run.contender != Contender.DAPRD) {
+            if (run.contender != Contender.DAPRD && run.mode == null) {
                 List<MeasuredProcess> jvms =
                         run.entrant.sidecars().isEmpty() ? run.entrant.processes() : run.entrant.sidecars();
                 figures.put(run.contender, Figure.of(List.of(Allocation.bytesPerCall(run.load, jvms))));
@@ -89,13 +106,16 @@ public final class Comparison {
 
     private List<Run> runs(String work) {
         List<Run> runs = new ArrayList<>();
-        entrants.forEach((contender, entrant) -> {
-            Load load = entrant.load(work);
-            if (load != null) {
-                runs.add(new Run(contender, entrant, load));
-            }
-        });
+        entrants.forEach((contender, entrant) -> addRun(runs, work, contender, null, entrant));
+        sidecarModes.forEach((mode, entrant) -> addRun(runs, work, Contender.SIDECAR, mode, entrant));
         return runs;
+    }
+
+    private void addRun(List<Run> runs, String work, Contender contender, @Nullable String mode, Entrant entrant) {
+        Load load = entrant.load(work);
+        if (load != null) {
+            runs.add(new Run(contender, mode, entrant, load, pace));
+        }
     }
 
     private void compare(String work, List<Run> runs, boolean isEarly) throws IOException {
@@ -105,9 +125,22 @@ public final class Comparison {
         }
         for (int round = 0; round < settings.rounds(); round++) {
             for (Run run : runs) {
-                run.measure(settings.roundLength());
+                run.measure(pace.stretched(settings.roundLength()));
             }
         }
+        List<Run> usual = runs.stream().filter(run -> run.mode == null).toList();
+        reportRates(work, usual);
+        for (Run run : runs) {
+            if (run.mode != null) {
+                reportRates(
+                        work + ", " + run.mode,
+                        Stream.concat(usual.stream(), Stream.of(run)).toList());
+            }
+        }
+    }
+
+    /** @param runs the last one of each contender counts */
+    private void reportRates(String work, List<Run> runs) {
         Map<Contender, Figure> rates = new EnumMap<>(Contender.class);
         Map<Contender, Figure> cpu = new EnumMap<>(Contender.class);
         for (Run run : runs) {
@@ -130,30 +163,36 @@ public final class Comparison {
     private static final class Run {
 
         private final Contender contender;
+        private final @Nullable String mode;
         private final Entrant entrant;
         private final Load load;
+        private final Pace pace;
         private final List<Double> rates = new ArrayList<>();
         private final List<Double> cpuMicros = new ArrayList<>();
         private Duration underLoad = Duration.ZERO;
         private Duration warmUp = Duration.ZERO;
 
-        Run(Contender contender, Entrant entrant, Load load) {
+        Run(Contender contender, @Nullable String mode, Entrant entrant, Load load, Pace pace) {
             this.contender = contender;
+            this.mode = mode;
             this.entrant = entrant;
             this.load = load;
+            this.pace = pace;
         }
 
         void warmUp(boolean untilLimit, Duration limit) throws IOException {
             WarmUp progress = new WarmUp();
+            Duration length = pace.stretched(WarmUp.STEP);
             while (underLoad.compareTo(limit) < 0 && (untilLimit || !progress.isSteady())) {
                 Duration before = sum(entrant.processes(), MeasuredProcess::compilationTime);
-                Round step = load.run(WarmUp.STEP);
+                Round step = load.run(length);
                 progress.add(
                         step,
                         sum(entrant.processes(), MeasuredProcess::compilationTime)
                                 .minus(before));
-                underLoad = underLoad.plus(WarmUp.STEP);
+                underLoad = underLoad.plus(length);
             }
+            pace.awaitPause();
             warmUp = underLoad;
             rates.clear();
             cpuMicros.clear();
@@ -162,6 +201,7 @@ public final class Comparison {
         void measure(Duration length) throws IOException {
             Duration before = sum(entrant.sidecars(), MeasuredProcess::cpuTime);
             Round round = load.run(length);
+            pace.awaitPause();
             Duration cpu = sum(entrant.sidecars(), MeasuredProcess::cpuTime).minus(before);
             underLoad = underLoad.plus(length);
             rates.add(round.rate());

@@ -41,8 +41,15 @@ public final class Driver implements Entrant {
      * @param servers the JVMs that it calls
      */
     public Driver(Rig rig, Class<?> main, List<ChildProcess> servers, String... arguments) throws IOException {
+        this(rig, Rig.Compilers.BOTH, main, servers, arguments);
+    }
+
+    /** The same with a choice of the JIT compilers. */
+    public Driver(Rig rig, Rig.Compilers compilers, Class<?> main, List<ChildProcess> servers, String... arguments)
+            throws IOException {
         this.port = FreePorts.find();
         this.process = rig.java(
+                compilers,
                 main,
                 Stream.concat(Stream.of(arguments), Stream.of(PORT + port)).toArray(String[]::new));
         this.processes = Stream.concat(Stream.of(process), servers.stream())

@@ -13,7 +13,7 @@ public interface Entrant {
     /** Returns the processes whose compilers must be idle before it is measured. */
     List<MeasuredProcess> processes();
 
-    /** Returns the sidecars that do its work. */
+    /** Returns the sidecars that do its work, and a control plane that takes part in each call. */
     default List<MeasuredProcess> sidecars() {
         return List.of();
     }

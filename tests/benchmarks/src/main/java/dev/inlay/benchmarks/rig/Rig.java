@@ -25,6 +25,12 @@ public final class Rig implements AutoCloseable {
         this.folder = Files.createTempDirectory("inlay-benchmark-");
     }
 
+    /** The JIT compilers of a JVM. */
+    public enum Compilers {
+        C1,
+        BOTH
+    }
+
     public Settings settings() {
         return settings;
     }
@@ -49,10 +55,15 @@ public final class Rig implements AutoCloseable {
 
     /** Starts a class in a JVM of its own, with the collector that a JVM chooses in a small container. */
     public ChildProcess java(Class<?> main, String... arguments) throws IOException {
+        return java(Compilers.BOTH, main, arguments);
+    }
+
+    /** The same with a choice of the JIT compilers. */
+    public ChildProcess java(Compilers compilers, Class<?> main, String... arguments) throws IOException {
         Path home = newFolder(main.getSimpleName());
         // What C2 allocates depends on what it has compiled so far.
-        String compilers = "-XX:TieredStopAtLevel=" + (settings.countsAllocation() ? 1 : 4);
-        List<String> options = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", compilers, "-Duser.home=" + home);
+        String tier = "-XX:TieredStopAtLevel=" + (compilers == Compilers.C1 || settings.countsAllocation() ? 1 : 4);
+        List<String> options = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", tier, "-Duser.home=" + home);
         return own(ChildProcess.start(
                 ChildProcess.javaCommand(options, main, arguments),
                 Map.of("HOME", home.toString(), "BENCH_CONCURRENCY", Integer.toString(settings.concurrency())),
@@ -78,7 +89,8 @@ public final class Rig implements AutoCloseable {
                 controlPlane(name), port, List.of(flags), newFolder(name).resolve("output.log")));
     }
 
-    private Path controlPlane(String name) {
+    /** Returns a program of Inlay's control plane. */
+    public Path controlPlane(String name) {
         return settings.repository().resolve("control-plane/target/bin").resolve(name);
     }
 

@@ -64,13 +64,20 @@ public final class Driver implements Entrant {
      * @param operations by the name of their work
      */
     public static void serve(String[] arguments, Map<String, Operation> operations) {
+        serve(arguments, operations, 1);
+    }
+
+    /** The same with a multiple of the usual number of callers. */
+    public static void serve(String[] arguments, Map<String, Operation> operations, int timesTheCallers) {
+        LoadGenerator generator =
+                new LoadGenerator(timesTheCallers * Settings.from(System.getenv()).concurrency());
         int port = Integer.parseInt(arguments[arguments.length - 1].substring(PORT.length()));
         try (ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
             while (true) {
                 try (Socket socket = server.accept()) {
                     String[] request = readLine(socket).split(" ", 2);
                     Operation operation = operations.get(request[1]);
-                    writeLine(socket, operation == null ? UNKNOWN : run(operation, Duration.parse(request[0])));
+                    writeLine(socket, operation == null ? UNKNOWN : run(generator, operation, Duration.parse(request[0])));
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -79,11 +86,11 @@ public final class Driver implements Entrant {
         }
     }
 
-    private static String run(Operation operation, Duration length) {
+    private static String run(LoadGenerator generator, Operation operation, Duration length) {
         if (length.isZero()) {
             HttpApiClient.awaitSuccess(operation::call);
         }
-        Round round = new LoadGenerator(Settings.from(System.getenv()).concurrency()).run(operation, length);
+        Round round = generator.run(operation, length);
         return round.calls() + " " + round.elapsed();
     }
 

@@ -30,6 +30,9 @@ public final class WorkflowDeployment implements Entrant {
 
     private static final int ACTIVITIES = 5;
 
+    /** A workflow mostly waits for round trips and for the scheduler's disk, so the usual callers leave the cores partly idle. */
+    private static final int TIMES_THE_CALLERS = 4;
+
     private final Rig rig;
     private final Daprd sidecar;
     private final List<ChildProcess> runtime;
@@ -125,7 +128,7 @@ public final class WorkflowDeployment implements Entrant {
             int port = Integer.parseInt(arguments[0]);
             SampleWorkflows.startWorker(WorkflowCaller.sidecarAt(port));
             WorkflowCaller caller = new WorkflowCaller(port);
-            Driver.serve(arguments, Map.of(WORK, () -> caller.sequence(ACTIVITIES)));
+            Driver.serve(arguments, Map.of(WORK, () -> caller.sequence(ACTIVITIES)), TIMES_THE_CALLERS);
         }
     }
 }

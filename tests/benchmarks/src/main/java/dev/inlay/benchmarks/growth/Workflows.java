@@ -51,8 +51,8 @@ final class Workflows implements Trial {
         double step = repeatedMicrosEach(size, caller.sequence(size));
         double branch = repeatedMicrosEach(size, caller.fanOut(size));
         AtomicReferenceArray<String> ids = new AtomicReferenceArray<>(size);
-        Mono<Void> start = Measurements.forEach(
-                rig, size, number -> caller.startSleeper().doOnNext(id -> ids.set(number, id)));
+        Mono<Void> start =
+                Measurements.forEach(rig, size, number -> caller.startSleeper().doOnNext(id -> ids.set(number, id)));
         Mono<Void> wake = Measurements.forEach(rig, size, number -> caller.wake(ids.get(number), number));
         double sleeper = repeatedMicrosEach(size, start.then(wake));
         return List.of(step, branch, sleeper);

@@ -69,15 +69,17 @@ public final class Driver implements Entrant {
 
     /** The same with a multiple of the usual number of callers. */
     public static void serve(String[] arguments, Map<String, Operation> operations, int timesTheCallers) {
-        LoadGenerator generator =
-                new LoadGenerator(timesTheCallers * Settings.from(System.getenv()).concurrency());
+        LoadGenerator generator = new LoadGenerator(
+                timesTheCallers * Settings.from(System.getenv()).concurrency());
         int port = Integer.parseInt(arguments[arguments.length - 1].substring(PORT.length()));
         try (ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
             while (true) {
                 try (Socket socket = server.accept()) {
                     String[] request = readLine(socket).split(" ", 2);
                     Operation operation = operations.get(request[1]);
-                    writeLine(socket, operation == null ? UNKNOWN : run(generator, operation, Duration.parse(request[0])));
+                    writeLine(
+                            socket,
+                            operation == null ? UNKNOWN : run(generator, operation, Duration.parse(request[0])));
                 }
             }
         } catch (IOException | RuntimeException e) {

@@ -54,7 +54,8 @@ public final class WorkflowDeployment implements Entrant {
                         .flag("--scheduler-host-address=127.0.0.1:" + schedulerPort));
         this.runtime = List.of(sidecar.process(), scheduler, placement);
         // At a few dozen workflows a second C2 would compile for minutes, and be further beside a faster sidecar.
-        this.application = new Driver(rig, Rig.Compilers.C1, Application.class, runtime, Integer.toString(sidecar.grpcPort()));
+        this.application =
+                new Driver(rig, Rig.Compilers.C1, Application.class, runtime, Integer.toString(sidecar.grpcPort()));
     }
 
     /** Starts daprd or Inlay's sidecar with its defaults. */

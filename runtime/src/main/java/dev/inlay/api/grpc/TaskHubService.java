@@ -36,6 +36,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowState;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.WorkflowException;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
@@ -134,6 +135,7 @@ final class TaskHubService {
         // At a shutdown the stream ends with OK, unlike in daprd: the SDK for JavaScript reconnects only then.
         Flux<byte[]> items = Flux.defer(() -> block.engine().workers().connect())
                 .map(WorkItem::toByteArray)
+                .onErrorMap(WorkflowException.class, TaskHubService::statusOf)
                 .onErrorMap(InlayException.class, error -> Status.UNAVAILABLE
                         .withDescription("unable to establish work item stream at this time: " + error.getMessage())
                         .asRuntimeException());

@@ -1,7 +1,6 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
-import dev.inlay.workflow.internal.core.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +14,7 @@ import reactor.core.publisher.Sinks;
 final class StatusWatchers {
 
     private final Map<String, List<FluxSink<WorkflowMetadata>>> watchers = new ConcurrentHashMap<>();
-    private final Sinks.Empty<WorkflowMetadata> closed = Sinks.empty();
+    private final Sinks.Empty<Void> closed = Sinks.empty();
 
     /** A slow subscriber gets only the latest status. */
     Flux<WorkflowMetadata> watch(String instanceId) {
@@ -34,9 +33,8 @@ final class StatusWatchers {
                 FluxSink.OverflowStrategy.LATEST);
     }
 
-    /** Ends the streams of other instances, for which the internal port would wait when it stops. */
-    Mono<WorkflowMetadata> failureAtClose() {
-        return closed.asMono().then(Mono.error(Refusal.RETRY::exception));
+    Mono<Void> closed() {
+        return closed.asMono();
     }
 
     void close() {

@@ -12,6 +12,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Episode;
+import dev.inlay.workflow.internal.core.Refusal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -135,7 +136,8 @@ public final class WorkerStreams implements Worker {
 
     private void opened(FluxSink<WorkItem> stream) {
         if (isClosed) {
-            stream.complete();
+            // After an end with OK, SDKs reconnect without a back-off.
+            stream.error(Refusal.RETRY.exception("the runtime is stopping: ", null));
             return;
         }
         streams.add(stream);

@@ -47,6 +47,8 @@ public final class Workflows {
     /** Most waits for a workflow in this instance are over before it can move, and so need not watch placement. */
     private static final Duration FOLLOW_DELAY = Duration.ofSeconds(1);
 
+    private static final Duration CLOSE_DELAY = Duration.ofMillis(500);
+
     private static final int MAX_CHILD_PURGES = 8;
 
     private final RuntimeActors actors;
@@ -259,12 +261,15 @@ public final class Workflows {
         Flux<WorkflowMetadata> followed = Flux.defer(() -> actors.isHere(types.workflow(instanceId))
                 ? messenger.statuses(instanceId).delaySubscription(FOLLOW_DELAY, time.scheduler())
                 : messenger.statuses(instanceId));
-        return Flux.merge(watchers.watch(instanceId), polled(poll), followed);
+        return Flux.merge(watchers.watch(instanceId), polled(poll), followed, failureAfterClose());
     }
 
-    /** For a workflow in this instance. Fails when the engine closes. */
+    /** For a workflow in this instance. Fails when the engine closes, because the internal port would wait for the stream. */
     Flux<WorkflowMetadata> localStatuses(String instanceId) {
-        return Flux.merge(watchers.watch(instanceId), polled(status(instanceId)), watchers.failureAtClose());
+        return Flux.merge(
+                watchers.watch(instanceId),
+                polled(status(instanceId)),
+                watchers.closed().then(Mono.error(Refusal.RETRY::exception)));
     }
 
     private Flux<WorkflowMetadata> polled(Mono<WorkflowMetadata> poll) {
@@ -272,11 +277,19 @@ public final class Workflows {
                 .concatMap(done -> Mono.delay(POLL.after((int) Math.min(done.getT1() + 1, 100)), time.scheduler())));
     }
 
+    /** The API would wait for a call until the process is ended by force. One that another instance answers promptly still succeeds. */
+    private <T> Mono<T> failureAfterClose() {
+        return watchers.closed()
+                .then(Mono.delay(CLOSE_DELAY, time.scheduler()))
+                .then(Mono.error(() -> Refusal.RETRY.exception("the runtime is stopping: ", null)));
+    }
+
     private <T> Mono<T> patiently(Mono<T> call) {
         return Mono.defer(() -> {
             long start = time.nanoTime();
-            return call.retryWhen(
-                            messenger.untilAnswered(() -> time.since(start).compareTo(MAX_WAIT) < 0))
+            Mono<T> retried = call.retryWhen(
+                    messenger.untilAnswered(() -> time.since(start).compareTo(MAX_WAIT) < 0));
+            return Mono.firstWithSignal(retried, failureAfterClose())
                     .onErrorMap(
                             Messenger::hasNoHost,
                             error -> Refusal.RETRY.exception(

@@ -76,6 +76,19 @@ class WaitingTests {
     }
 
     @Test
+    void aWaitDoesNotDelayAShutdown() {
+        List<CompletableFuture<WorkflowMetadata>> ends = awaitEverywhere();
+
+        lab.instances.forEach(instance -> instance.engine.close());
+        lab.pass(Duration.ofSeconds(1));
+
+        assertThat(ends).allSatisfy(end -> assertThat(end)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("the runtime is stopping"));
+    }
+
+    @Test
     void aWaitGoesOnWhenTheHostIsReplaced() {
         List<CompletableFuture<WorkflowMetadata>> ends = new ArrayList<>(awaitEverywhere());
         ends.remove(owner());

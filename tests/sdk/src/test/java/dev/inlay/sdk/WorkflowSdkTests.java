@@ -2,11 +2,13 @@ package dev.inlay.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,17 +33,39 @@ class WorkflowSdkTests {
         run(Toolchain.pythonScripts(), List.of(Toolchain.python(), "workflows.py"), hasDaprReminders);
     }
 
+    @Test
+    void aJavascriptWorkerReconnectsAfterAGracefulRestart() throws Exception {
+        Path scripts = Toolchain.javascript();
+        try (TestRuntimes runtimes = new TestRuntimes(folder)) {
+            WorkflowSidecar sidecar = new WorkflowSidecar(runtimes, "shop");
+            ScriptProcess script = start(runtimes, sidecar, scripts, List.of("node", "reconnect.mjs"));
+            script.awaitLine("result 1");
+            sidecar.stopAndRestart();
+            Files.createFile(restartedFile());
+            script.awaitSuccess(LIMIT);
+            assertThat(script.lines()).as(script::output).contains("result 2");
+        }
+    }
+
+    private ScriptProcess start(TestRuntimes runtimes, WorkflowSidecar sidecar, Path scripts, List<String> command)
+            throws IOException {
+        Map<String, Object> environment =
+                Map.of("DAPR_GRPC_PORT", sidecar.grpcPort(), "RESTARTED_FILE", restartedFile());
+        return runtimes.closeLater(ScriptProcess.start(scripts, runtimes.createFolder("script"), environment, command));
+    }
+
+    private Path restartedFile() {
+        return folder.resolve("restarted");
+    }
+
     private void run(Path scripts, List<String> command, boolean hasDaprReminders) throws Exception {
         try (TestRuntimes runtimes = new TestRuntimes(folder)) {
             WorkflowSidecar sidecar =
                     new WorkflowSidecar(runtimes, "shop", "--workflows-dapr-reminders=" + hasDaprReminders);
-            Path restarted = folder.resolve("restarted");
-            Map<String, Object> environment = Map.of("DAPR_GRPC_PORT", sidecar.grpcPort(), "RESTARTED_FILE", restarted);
-            Path output = runtimes.createFolder("script");
-            ScriptProcess script = runtimes.closeLater(ScriptProcess.start(scripts, output, environment, command));
+            ScriptProcess script = start(runtimes, sidecar, scripts, command);
             script.awaitLine("halfway");
             sidecar.killAndRestart();
-            Files.createFile(restarted);
+            Files.createFile(restartedFile());
             script.awaitSuccess(LIMIT);
             assertThat(script.lines()).as(script::output).contains("ok - killed sidecar");
         }

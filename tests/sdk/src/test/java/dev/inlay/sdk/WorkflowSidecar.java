@@ -28,6 +28,13 @@ final class WorkflowSidecar {
         return grpcPort;
     }
 
+    void stopAndRestart() throws IOException {
+        ProcessHandle stopped = process.process().handle();
+        stopped.destroy();
+        stopped.onExit().join();
+        process = runtimes.start(builder);
+    }
+
     void killAndRestart() throws IOException {
         ProcessHandle killed = process.process().handle();
         killed.destroyForcibly();

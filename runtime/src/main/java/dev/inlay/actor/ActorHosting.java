@@ -127,11 +127,12 @@ final class ActorHosting implements ActorRegistry {
         return Mono.defer(() -> {
             Set<String> available = available();
             // Without placement they would fail, and use up their attempts.
-            context.scheduler()
-                    .deliverReminders(placement == DisabledPlacement.INSTANCE ? Set.of() : available, reminders);
-            // Another thread may have announced newer types in the meantime, which must not be lost.
+            Set<String> reminded = placement == DisabledPlacement.INSTANCE ? Set.of() : available;
             return Mono.when(
                     placement.host(available),
+                    // Second, because a reminder that is due would find no host, and wait for its back-off.
+                    Mono.fromRunnable(() -> context.scheduler().deliverReminders(reminded, reminders)),
+                    // Another thread may have announced newer types in the meantime, which must not be lost.
                     Mono.defer(() -> available().equals(available) ? Mono.empty() : announce()));
         });
     }

@@ -62,6 +62,11 @@ record ReservedActors(
     }
 
     @Override
+    public boolean areShared() {
+        return placement.isShared();
+    }
+
+    @Override
     public int placementEpoch() {
         return placement.epoch();
     }

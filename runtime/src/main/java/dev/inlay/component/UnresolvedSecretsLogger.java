@@ -1,6 +1,6 @@
 package dev.inlay.component;
 
-import dev.inlay.internal.concurrent.Throttle;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -14,12 +14,12 @@ final class UnresolvedSecretsLogger {
     private static final Duration REMINDER_PERIOD = Duration.ofMinutes(1);
 
     private final ComponentManifest component;
-    private final Throttle reminders;
+    private final RateLimit reminders;
     private volatile ResolvedSecrets secrets = ResolvedSecrets.NONE;
 
     UnresolvedSecretsLogger(ComponentManifest component, TimeSource time) {
         this.component = component;
-        this.reminders = new Throttle(REMINDER_PERIOD, time);
+        this.reminders = new RateLimit(REMINDER_PERIOD, time);
     }
 
     /** Records the secrets of an attempt to initialize. Logs only if other ones are missing than before. */

@@ -3,7 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.concurrent.Throttle;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.MessagePosition;
@@ -40,7 +40,7 @@ final class Delivery implements MessageBroker.MessageHandler {
     private final BooleanSupplier isStopping;
     private final boolean isRaw;
     private final boolean skipsFailedRules;
-    private final Throttle handBackLog;
+    private final RateLimit handBackLog;
 
     /**
      * @param isStopping whether the subscription is ending, possibly together with the application
@@ -64,7 +64,7 @@ final class Delivery implements MessageBroker.MessageHandler {
         this.isStopping = isStopping;
         this.skipsFailedRules = skipsFailedRules;
         this.isRaw = subscription.isRaw();
-        this.handBackLog = new Throttle(HAND_BACK_LOG_INTERVAL, context.time());
+        this.handBackLog = new RateLimit(HAND_BACK_LOG_INTERVAL, context.time());
     }
 
     @Override

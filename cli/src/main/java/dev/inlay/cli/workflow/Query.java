@@ -62,7 +62,6 @@ record Query(
                 && (statuses.isEmpty() || Status.isAmong(current.status(), statuses))
                 && (createdAfter == null || !current.created().isBefore(createdAfter))
                 && (createdBefore == null || current.created().isBefore(createdBefore))
-                // The runtime names the tags only of a workflow that has begun.
-                && (!current.json().has("tags") || own.fields().entrySet().containsAll(tags.entrySet()));
+                && own.fields().entrySet().containsAll(tags.entrySet());
     }
 }

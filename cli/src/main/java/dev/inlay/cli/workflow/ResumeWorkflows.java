@@ -21,12 +21,12 @@ final class ResumeWorkflows extends ChangeCommand {
                 "resume",
                 "resumed",
                 Map.of("reason", reason),
-                Set.of(Status.PENDING, Status.SUSPENDED, Status.STALLED),
+                Set.of(Status.PENDING, Status.SUSPENDED),
                 Set.of(Status.RUNNING),
-                "SUSPENDED, PENDING or STALLED");
+                "SUSPENDED or PENDING");
     }
 
-    /** A workflow that is PENDING or STALLED may have been suspended too, but its status does not say so. */
+    /** A workflow that is PENDING may have been suspended too, but its status does not say so. */
     @Override
     Set<Status> defaultStatuses(Change change) {
         return Set.of(Status.SUSPENDED);

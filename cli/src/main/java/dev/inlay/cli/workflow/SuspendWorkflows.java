@@ -21,12 +21,12 @@ final class SuspendWorkflows extends ChangeCommand {
                 "suspend",
                 "suspended",
                 Map.of("reason", reason),
-                Set.of(Status.PENDING, Status.RUNNING, Status.STALLED),
+                Set.of(Status.PENDING, Status.RUNNING),
                 Set.of(Status.SUSPENDED),
-                "PENDING, RUNNING or STALLED");
+                "PENDING or RUNNING");
     }
 
-    /** The status of the others would not show the suspension, so a bulk resume would miss them. */
+    /** The status of a pending workflow would not show the suspension, so a bulk resume would miss it. */
     @Override
     Set<Status> defaultStatuses(Change change) {
         return Set.of(Status.RUNNING);

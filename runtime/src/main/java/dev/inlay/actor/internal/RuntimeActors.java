@@ -32,6 +32,9 @@ public interface RuntimeActors {
     /** Whether placement has the actor in this instance. */
     boolean isHere(ActorKey actor);
 
+    /** Whether other instances can host actors, too. */
+    boolean areShared();
+
     /** A number that changes when actors may have moved. */
     int placementEpoch();
 

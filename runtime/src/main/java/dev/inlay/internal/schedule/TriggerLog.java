@@ -1,6 +1,6 @@
 package dev.inlay.internal.schedule;
 
-import dev.inlay.internal.concurrent.Throttle;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
@@ -20,10 +20,10 @@ public final class TriggerLog {
     /** As for the turns of actors, which reminders are. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
-    private final Throttle warnings;
+    private final RateLimit warnings;
 
     public TriggerLog(TimeSource time) {
-        this.warnings = new Throttle(WARNING_INTERVAL, time);
+        this.warnings = new RateLimit(WARNING_INTERVAL, time);
     }
 
     /** The subject of a message. */

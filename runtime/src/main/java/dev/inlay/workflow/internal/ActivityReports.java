@@ -14,12 +14,15 @@ final class ActivityReports {
     private static final Duration SILENCE = LocalActivities.REPORT_INTERVAL.multipliedBy(3);
 
     private final TimeSource time;
+    private final Duration silence;
     private final long activatedNanos;
     private final Map<Task, Long> heardNanos = new ConcurrentHashMap<>();
 
     private record Task(String executionId, int id) {}
 
-    ActivityReports(TimeSource time) {
+    /** @param areShared whether there can be other instances */
+    ActivityReports(boolean areShared, TimeSource time) {
+        this.silence = areShared ? SILENCE : Duration.ZERO;
         this.time = time;
         this.activatedNanos = time.nanoTime();
     }
@@ -34,7 +37,7 @@ final class ActivityReports {
         return Mono.defer(() -> {
                     long heard = heardNanos.getOrDefault(
                             new Task(activity.executionId(), activity.task().getEventId()), activatedNanos);
-                    Duration left = SILENCE.minus(time.since(heard));
+                    Duration left = silence.minus(time.since(heard));
                     return left.compareTo(Duration.ZERO) <= 0
                             ? Mono.just(true)
                             : Mono.delay(left, time.scheduler()).then(Mono.<Boolean>empty());

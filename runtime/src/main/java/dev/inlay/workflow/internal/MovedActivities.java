@@ -50,7 +50,9 @@ final class MovedActivities {
         return Mono.defer(() -> {
             Duration headStart = PermitHost.HEAD_START_OF_HOLDERS.minus(sinceMove());
             Mono<Void> unused = permits.awaitUnused(actor);
-            return (headStart.isNegative() ? unused : unused.delaySubscription(headStart, time.scheduler()))
+            return (headStart.isNegative() || !actors.areShared()
+                            ? unused
+                            : unused.delaySubscription(headStart, time.scheduler()))
                     .timeout(timeout, Mono.error(Refusal.RETRY::exception), time.scheduler());
         });
     }

@@ -79,7 +79,7 @@ final class WorkflowActor {
         this.time = parts.time();
         this.store = new InstanceStore(key, actors);
         this.guard = new Guard(key.id(), store.state().activationId(), parts.reminders(), time);
-        this.reports = new ActivityReports(time);
+        this.reports = new ActivityReports(actors.areShared(), time);
         this.debts = new Debts(
                 parts.effects(),
                 parts.hindrances(),

@@ -22,6 +22,8 @@ final class LabPlacement implements Placement {
     /** Null if all instances always host all types; otherwise whether this one does. */
     Boolean hasHosts;
 
+    boolean isShared = true;
+
     LabPlacement(int self, int instances, int table) {
         this.self = self;
         this.instances = instances;
@@ -48,6 +50,11 @@ final class LabPlacement implements Placement {
         Sinks.Empty<Void> past = change;
         change = Sinks.empty();
         past.tryEmitEmpty();
+    }
+
+    @Override
+    public boolean isShared() {
+        return isShared;
     }
 
     @Override

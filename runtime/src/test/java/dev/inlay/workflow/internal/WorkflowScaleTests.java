@@ -212,4 +212,17 @@ class WorkflowScaleTests {
         assertThat(lab.episodes).isEqualTo(2);
         IntStream.range(0, 9).forEach(number -> lab.output("w" + number));
     }
+
+    @Test
+    void anInstanceThatIsAloneDoesNotWaitForReportsOfOthers() {
+        Lab lab = lab(1, Lab.settings(false));
+        lab.start("call", "a", "slow");
+        lab.pass(Duration.ofSeconds(1));
+
+        lab.killAll();
+        lab.instances.get(0).placement.isShared = false;
+        lab.pass(Guard.DELAY);
+
+        assertThat(lab.activities).hasSize(2);
+    }
 }

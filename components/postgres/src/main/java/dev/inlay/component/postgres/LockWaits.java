@@ -1,6 +1,6 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.internal.concurrent.Throttle;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
@@ -41,14 +41,14 @@ final class LockWaits implements Sql {
     private final Database database;
     private final Retry backoff;
     private final AtomicBoolean isOneWaiting;
-    private final Throttle warnings;
+    private final RateLimit warnings;
     private final String advice;
 
     /** @param isOneWaiting the same for all stores that share the pool */
     LockWaits(Database database, String table, AtomicBoolean isOneWaiting, TimeSource time) {
         this.isOneWaiting = isOneWaiting;
         this.database = database;
-        this.warnings = new Throttle(LOG_INTERVAL, time);
+        this.warnings = new RateLimit(LOG_INTERVAL, time);
         this.advice =
                 "the key or its table is locked by an open transaction; cure: end it. This query lists the candidates, the oldest first:"
                         + " select distinct pid, application_name, xact_start, query from pg_locks join pg_stat_activity using (pid)"

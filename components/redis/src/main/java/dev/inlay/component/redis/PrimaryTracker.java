@@ -1,6 +1,6 @@
 package dev.inlay.component.redis;
 
-import dev.inlay.internal.concurrent.Throttle;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.resource.NettyCustomizer;
@@ -32,7 +32,7 @@ final class PrimaryTracker extends FirstHandler {
 
     private final String address;
     private final TimeSource time;
-    private final Throttle reconnects;
+    private final RateLimit reconnects;
     private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
 
     /** What the Sentinels have announced; null without them. */
@@ -51,7 +51,7 @@ final class PrimaryTracker extends FirstHandler {
         super(next);
         this.address = address;
         this.time = time;
-        this.reconnects = new Throttle(RECONNECT_INTERVAL, time);
+        this.reconnects = new RateLimit(RECONNECT_INTERVAL, time);
     }
 
     /** The server for a new connection; null if no Sentinel has announced one. */

@@ -3,8 +3,8 @@ package dev.inlay.internal.concurrent;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 
-/** A rate limit of one in an interval, as for a warning whose cause concerns many calls. The first one is due at once. Thread-safe. */
-public final class Throttle {
+/** One permit in an interval, as for a warning whose cause concerns many calls. The first one is due at once. Thread-safe. */
+public final class RateLimit {
 
     private final Duration interval;
     private final TimeSource time;
@@ -12,7 +12,7 @@ public final class Throttle {
     /** Guarded by this. */
     private long lastNanos;
 
-    public Throttle(Duration interval, TimeSource time) {
+    public RateLimit(Duration interval, TimeSource time) {
         this.interval = interval;
         this.time = time;
         this.lastNanos = time.nanoTime() - interval.toNanos();

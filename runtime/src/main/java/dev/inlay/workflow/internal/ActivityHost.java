@@ -95,10 +95,12 @@ final class ActivityHost implements ActorHosts.Streaming {
 
     /** The instance that had the reminder before may still be running the activity, or have died after the delivery of its result. */
     private Mono<Boolean> hasResult(ActorKey actor, Activity activity) {
+        Duration sinceMove = moved.sinceMove();
         Instant scheduled = Events.instant(activity.task().getTimestamp());
         return scheduled.plus(FIRST_DELIVERY).isAfter(time.now())
                 ? Mono.just(false)
-                : moved.awaitEnd(actor, DELIVERY_TIMEOUT).then(Mono.defer(() -> messenger.hasResult(activity)));
+                : moved.awaitEnd(actor, sinceMove, DELIVERY_TIMEOUT)
+                        .then(Mono.defer(() -> messenger.hasResult(activity)));
     }
 
     private Mono<Void> await(ActorKey actor, LocalActivities.Execution execution) {

@@ -5,6 +5,8 @@ import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockClients;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
+import dev.inlay.error.CommonError;
+import dev.inlay.error.InlayException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +22,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     private @Nullable BlockClients blocks;
     private volatile @Nullable WorkflowEngine engine;
     private volatile @Nullable Duration drainTimeout;
+    private volatile boolean requiresSigning;
 
     LazyWorkflows(BlockContext context, WorkflowSettings settings) {
         this.context = context;
@@ -39,8 +42,14 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
         drainTimeout = gracePeriod.multipliedBy(3).dividedBy(5);
     }
 
-    /** @throws dev.inlay.error.InlayException if this instance cannot have actors */
+    /** @throws InlayException if this instance cannot have actors, or would have to sign histories */
     public WorkflowEngine engine() {
+        if (requiresSigning) {
+            throw new InlayException(
+                    CommonError.API_UNIMPLEMENTED,
+                    "the Configuration enables " + WorkflowBlock.SIGNING + ", but Inlay does not sign histories (cure:"
+                            + " disable the feature, or run these workflows with Dapr's sidecar)");
+        }
         WorkflowEngine created = engine;
         return created == null ? create() : created;
     }
@@ -81,6 +90,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     /** The other settings are those of the Configuration, whose change restarts the runtime. */
     @Override
     public void reload(WorkflowBlock.Manifests manifests) {
+        requiresSigning = manifests.requiresSigning();
         policies.update(manifests.accessPolicies());
     }
 

@@ -46,9 +46,9 @@ final class MovedActivities {
     }
 
     /** Completes when no other instance runs the activity. Fails after the timeout, so that its reminder is retried. */
-    Mono<Void> awaitEnd(ActorKey actor, Duration timeout) {
+    Mono<Void> awaitEnd(ActorKey actor, Duration sinceMove, Duration timeout) {
         return Mono.defer(() -> {
-            Duration headStart = PermitHost.HEAD_START_OF_HOLDERS.minus(sinceMove());
+            Duration headStart = PermitHost.HEAD_START_OF_HOLDERS.minus(sinceMove);
             Mono<Void> unused = permits.awaitUnused(actor);
             return (headStart.isNegative() || !actors.areShared()
                             ? unused
@@ -57,8 +57,8 @@ final class MovedActivities {
         });
     }
 
-    /** Since this has noticed that actors may have moved. */
-    private synchronized Duration sinceMove() {
+    /** Since this has noticed that actors may have moved. To be called for each reminder, or an old move would count as a new one. */
+    synchronized Duration sinceMove() {
         Integer current = actors.placementEpoch();
         if (!current.equals(epoch)) {
             epoch = current;

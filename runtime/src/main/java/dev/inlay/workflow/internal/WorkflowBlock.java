@@ -12,8 +12,15 @@ import java.util.Set;
 /** The building block for workflows. The engine is created at its first use, so other applications do not load it. */
 public final class WorkflowBlock implements BuildingBlock<WorkflowBlock.Manifests> {
 
-    /** What the manifests say about workflows. */
-    public record Manifests(WorkflowSettings settings, List<Resource> accessPolicies) {}
+    /** The name of the feature in Dapr. */
+    static final String SIGNING = "WorkflowHistorySigning";
+
+    /**
+     * What the manifests say about workflows.
+     *
+     * @param requiresSigning whether the Configuration enables the signing of histories
+     */
+    public record Manifests(WorkflowSettings settings, boolean requiresSigning, List<Resource> accessPolicies) {}
 
     @Override
     public Set<ResourceKind> resourceKinds() {
@@ -25,6 +32,7 @@ public final class WorkflowBlock implements BuildingBlock<WorkflowBlock.Manifest
         return new Manifests(
                 WorkflowSettings.read(
                         manifests.configuration().fields(manifests.faults()).child("workflow")),
+                manifests.configuration().enables(SIGNING, false, manifests.faults()),
                 manifests.resources(ResourceKind.WORKFLOW_ACCESS_POLICY));
     }
 

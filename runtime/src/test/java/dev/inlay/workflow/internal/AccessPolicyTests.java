@@ -54,6 +54,7 @@ class AccessPolicyTests {
                 "workflows", List.of(Map.of("name", pattern, "operations", List.of(operations))));
         host.workflows.reload(new WorkflowBlock.Manifests(
                 lab.settings,
+                false,
                 List.of(new Resource(
                         ResourceKind.WORKFLOW_ACCESS_POLICY,
                         "policy",
@@ -61,6 +62,13 @@ class AccessPolicyTests {
                         List.of(),
                         Map.of("spec", Map.of("rules", List.of(rule))),
                         ResourceSource.of("test")))));
+    }
+
+    @Test
+    void workflowsAreRefusedRatherThanRunWithoutTheSignaturesThatWereAskedFor() {
+        host.workflows.reload(new WorkflowBlock.Manifests(lab.settings, true, List.of()));
+
+        assertThatThrownBy(host.workflows::engine).hasMessageContaining("enables WorkflowHistorySigning");
     }
 
     private static InvokeRequest request(AppIdentity caller, String method, Message body) {

@@ -3,8 +3,8 @@ package dev.inlay.testkit.redis;
 import dev.inlay.testkit.process.FreePorts;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCredentials;
+import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.StaticCredentialsProvider;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.io.File;
@@ -42,7 +42,7 @@ public class EmbeddedRedis implements AutoCloseable {
             builder.setting(setting);
             if (setting.startsWith(PASSWORD)) {
                 RedisCredentials credentials = RedisCredentials.just(null, setting.substring(PASSWORD.length()));
-                uri.setCredentialsProvider(new StaticCredentialsProvider(credentials));
+                uri.setCredentialsProvider(RedisCredentialsProvider.from(() -> credentials));
             }
         }
         server = builder.build();

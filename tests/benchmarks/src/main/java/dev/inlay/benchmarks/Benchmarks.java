@@ -4,6 +4,7 @@ import dev.inlay.benchmarks.actor.ActorBenchmark;
 import dev.inlay.benchmarks.event.EventBenchmark;
 import dev.inlay.benchmarks.growth.GrowthBenchmark;
 import dev.inlay.benchmarks.invoke.InvokeBenchmark;
+import dev.inlay.benchmarks.rig.Attempt;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
 import dev.inlay.benchmarks.start.FootprintBenchmark;
@@ -15,13 +16,14 @@ import dev.inlay.benchmarks.workflow.WorkflowBenchmark;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
-/** Runs the benchmarks whose names are the arguments, or all of them, and prints one table. */
+/** Runs the benchmarks whose names are the arguments, or all of them, and prints one table. The exit status is 1 if a row has failed. */
 public final class Benchmarks {
 
     private Benchmarks() {}
@@ -37,7 +39,7 @@ public final class Benchmarks {
                 "invoke",
                 List.of(InvokeBenchmark::onNetty, InvokeBenchmark::onTomcat, InvokeBenchmark::withMtlsAndTracing));
         all.put("state", List.of(StateBenchmark::onRedis, StateBenchmark::onPostgres));
-        all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres));
+        all.put("actors", List.of(ActorBenchmark::onRedis, ActorBenchmark::onPostgres, ActorBenchmark::inCluster));
         all.put("pubsub", List.of(EventBenchmark::onRedis, EventBenchmark::onKafka));
         all.put(
                 "workflows",
@@ -49,28 +51,24 @@ public final class Benchmarks {
     }
 
     public static void main(String[] arguments) {
-        int status = 0;
-        try {
-            run(
-                    List.of(arguments),
-                    Settings.from(System.getenv()),
-                    new PrintStream(System.out, true, StandardCharsets.UTF_8));
-        } catch (IOException | RuntimeException e) {
-            LoggerFactory.getLogger(Benchmarks.class).error("the benchmark has failed", e);
-            status = 1;
-        }
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        boolean isComplete = Attempt.of(
+                        "the benchmark", () -> print(List.of(arguments), Settings.from(System.getenv()), out))
+                .orElse(false);
         // Some clients leave threads that are no daemons.
-        System.exit(status);
+        System.exit(isComplete ? 0 : 1);
     }
 
-    private static void run(List<String> names, Settings settings, PrintStream out) throws IOException {
+    /** Returns whether no row has failed. */
+    private static boolean print(List<String> names, Settings settings, PrintStream out) {
         Map<String, List<Benchmark>> benchmarks = all();
         if (!benchmarks.keySet().containsAll(names)) {
             throw new IllegalArgumentException(
                     "unknown benchmark in " + names + " (expected: " + benchmarks.keySet() + ")");
         }
+        Table table = new Table(settings.predecessor() != null);
         out.printf(
-                "Java %s, %s, %d processors, %d callers, %d rounds of %d s. %s%n%n%s%n",
+                "Java %s, %s, %d processors, %d callers, %d rounds of %d s. %s%s%n%n%s%n",
                 Runtime.version(),
                 System.getProperty("os.name"),
                 Runtime.getRuntime().availableProcessors(),
@@ -78,16 +76,35 @@ public final class Benchmarks {
                 settings.rounds(),
                 settings.roundLength().toSeconds(),
                 settings.daprd() == null ? "DAPR_BIN is not set: daprd is not measured." : "daprd: " + settings.daprd(),
-                Table.HEADER);
+                settings.predecessor() == null ? "" : " Before: " + settings.predecessor(),
+                table.header());
+        List<Row> rows = new ArrayList<>();
         for (String name : names.isEmpty() ? benchmarks.keySet() : names) {
-            run(name, settings, row -> out.println(Table.line(row)));
+            run(name, settings, row -> {
+                rows.add(row);
+                out.println(table.line(row));
+            });
         }
+        long failed = rows.stream().filter(Row::hasFailed).count();
+        if (failed > 0) {
+            out.printf("%n%d of %d rows have failed. The log says why.%n", failed, rows.size());
+        }
+        return failed == 0;
     }
 
-    static void run(String name, Settings settings, Consumer<Row> rows) throws IOException {
-        for (Benchmark benchmark : all().getOrDefault(name, List.of())) {
-            try (Rig rig = new Rig(settings)) {
-                benchmark.run(rig, rows);
+    static void run(String name, Settings settings, Consumer<Row> rows) {
+        List<Benchmark> benchmarks = all().getOrDefault(name, List.of());
+        for (int i = 0; i < benchmarks.size(); i++) {
+            Benchmark benchmark = benchmarks.get(i);
+            String what = name + ", benchmark " + (i + 1) + " of " + benchmarks.size();
+            Optional<Benchmark> completed = Attempt.of(what, () -> {
+                try (Rig rig = new Rig(settings)) {
+                    benchmark.run(rig, rows);
+                }
+                return benchmark;
+            });
+            if (completed.isEmpty()) {
+                rows.accept(Row.failed(what));
             }
         }
     }

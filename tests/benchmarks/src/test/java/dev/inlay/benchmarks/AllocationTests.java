@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.benchmarks.rig.Settings;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ class AllocationTests {
             actors | actor call that saves, Redis | 32100 | 39600
             pubsub | event, 1 KiB, Redis | 27300 | 39100
             """)
-    void aCallKeepsItsBudget(String benchmark, String work, int embedded, int sidecar) throws IOException {
+    void aCallKeepsItsBudget(String benchmark, String work, int embedded, int sidecar) {
         Settings settings = Settings.from(Map.of(
                 "BENCH_ALLOCATION", "true",
                 "BENCH_CONCURRENCY", "1",

@@ -4,6 +4,7 @@ import dev.inlay.actor.ActorClient;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
 import dev.inlay.benchmarks.load.Entrant;
+import dev.inlay.benchmarks.load.FullyCharged;
 import dev.inlay.benchmarks.load.Operation;
 import dev.inlay.benchmarks.load.SidecarEntrant;
 import dev.inlay.benchmarks.rig.Callbacks;
@@ -20,8 +21,9 @@ import dev.inlay.benchmarks.state.Store;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
 import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.process.ChildProcess;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 /** Compares calls of an actor that saves its state with the write alone. The caller is in the application that hosts the actors. */
 public final class ActorBenchmark {
 
+    private static final String CLUSTER = work("cluster on PostgreSQL");
+
     private static final List<String> IDS =
             IntStream.range(0, 1000).mapToObj(number -> "cart-" + number).toList();
     private static final AtomicInteger CALLS = new AtomicInteger();
@@ -49,43 +53,64 @@ public final class ActorBenchmark {
     public static void onRedis(Rig rig, Consumer<Row> rows) throws IOException {
         if (rig.settings().includes(work(StateBenchmark.REDIS))) {
             Redis redis = rig.own(new Redis());
-            run(rig, rows, StateBenchmark.REDIS, redis.port(), Manifests.store(redis))
-                    .measureMemory("memory after these calls");
+            Comparison comparison = start(rig, rows, StateBenchmark.REDIS, redis.port(), Manifests.store(redis));
+            comparison.measure(work(StateBenchmark.REDIS));
+            comparison.measureMemory("memory after these calls");
         }
     }
 
     public static void onPostgres(Rig rig, Consumer<Row> rows) throws IOException {
         if (rig.settings().includes(work(StateBenchmark.POSTGRES))) {
             Postgres postgres = rig.own(new Postgres());
-            run(rig, rows, StateBenchmark.POSTGRES, postgres.port(), Manifests.store(postgres));
+            start(rig, rows, StateBenchmark.POSTGRES, postgres.port(), Manifests.store(postgres))
+                    .measureWithLatency(work(StateBenchmark.POSTGRES));
         }
+    }
+
+    /** Compares one instance with three, which host two thirds of the actors in another instance than the caller. */
+    public static void inCluster(Rig rig, Consumer<Row> rows) throws IOException {
+        if (rig.settings().includes(CLUSTER)) {
+            Postgres postgres = rig.own(new Postgres());
+            Comparison comparison = new Comparison(rig, rows);
+            comparison.add(Contender.EMBEDDED, "one instance", (its, contender) -> cluster(its, postgres, 1));
+            comparison.add(Contender.EMBEDDED, "three instances", (its, contender) -> cluster(its, postgres, 3));
+            comparison.measureWithLatency(CLUSTER);
+        }
+    }
+
+    /** The calls come from the instance that has joined last. The CPU time is that of all instances. */
+    private static Entrant cluster(Rig rig, Postgres postgres, int instances) throws IOException {
+        String[] arguments = SpringApplications.arguments("carts", null, SpringApplications.newCluster(postgres));
+        List<ChildProcess> others = new ArrayList<>();
+        while (others.size() < instances - 1) {
+            others.add(new Driver(rig, WithStarter.class, List.of(), arguments).process());
+        }
+        return new FullyCharged(new Driver(rig, WithStarter.class, others, arguments), List.of());
     }
 
     private static String work(String server) {
         return "actor call that saves, " + server;
     }
 
-    private static Comparison run(Rig rig, Consumer<Row> rows, String server, int port, String manifest)
-            throws IOException {
+    private static Comparison start(Rig rig, Consumer<Row> rows, String server, int port, String manifest) {
         Comparison comparison = new Comparison(rig, rows);
-        comparison.add(Contender.RAW, () -> new Driver(rig, Raw.class, List.of(), server, Integer.toString(port)));
-        comparison.add(Contender.EMBEDDED, () -> {
-            List<String> properties = List.of("--inlay.resources-paths=" + rig.manifests(manifest));
+        comparison.add(
+                Contender.RAW,
+                (its, contender) -> new Driver(its, Raw.class, List.of(), server, Integer.toString(port)));
+        comparison.add(Contender.EMBEDDED, (its, contender) -> {
+            List<String> properties = List.of("--inlay.resources-paths=" + its.manifests(manifest));
             return new Driver(
-                    rig, WithStarter.class, List.of(), SpringApplications.arguments("embedded", null, properties));
+                    its,
+                    WithStarter.class,
+                    List.of(),
+                    SpringApplications.arguments(contender.label(), null, properties));
         });
-        for (Map.Entry<Contender, Path> program : rig.settings().sidecars().entrySet()) {
-            comparison.add(
-                    program.getKey(),
-                    () -> sidecar(rig, program.getKey().label(), program.getValue(), work(server), manifest));
-        }
-        comparison.measure(work(server));
+        comparison.addSidecars((its, contender) -> sidecar(its, contender, work(server), manifest));
         return comparison;
     }
 
     /** The application does what Dapr's SDKs do: it has the state in memory, and saves it before it responds. */
-    private static Entrant sidecar(Rig rig, String appId, Path program, String work, String manifest)
-            throws IOException {
+    private static Entrant sidecar(Rig rig, Contender contender, String work, String manifest) throws IOException {
         String actors = "/v1.0/actors/" + CartActor.TYPE + "/";
         byte[] start = Payloads.utf8("[{\"operation\":\"upsert\",\"request\":{\"key\":\"cart\",\"value\":");
         byte[] end = Payloads.utf8("}}]");
@@ -96,8 +121,8 @@ public final class ActorBenchmark {
                                 .post(actors + request.param("id") + "/state", start, CART, end)
                                 .thenReturn(CART)))));
         Daprd sidecar = rig.sidecar(
-                program,
-                Daprd.withAppId(appId)
+                rig.settings().program(contender),
+                Daprd.withAppId(contender.label())
                         .resource(manifest)
                         .appPort(application.port())
                         .flag("--placement-host-address=" + rig.placement()));
@@ -114,7 +139,14 @@ public final class ActorBenchmark {
 
     private static void serve(String[] arguments, Operation operation) {
         Driver.serve(
-                arguments, Map.of(work(StateBenchmark.REDIS), operation, work(StateBenchmark.POSTGRES), operation));
+                arguments,
+                Map.of(
+                        work(StateBenchmark.REDIS),
+                        operation,
+                        work(StateBenchmark.POSTGRES),
+                        operation,
+                        CLUSTER,
+                        operation));
     }
 
     /** The driver that only writes a cart that is JSON already. The arguments are the server's name and port. */

@@ -23,7 +23,6 @@ import dev.inlay.testkit.kafka.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import reactor.core.publisher.Mono;
 
@@ -55,18 +54,15 @@ public final class EventBenchmark {
         }
     }
 
-    private static Comparison start(Rig rig, Consumer<Row> rows, Class<?> raw, String address, String manifest)
-            throws IOException {
+    private static Comparison start(Rig rig, Consumer<Row> rows, Class<?> raw, String address, String manifest) {
         Comparison comparison = new Comparison(rig, rows);
-        comparison.add(Contender.RAW, () -> new Driver(rig, raw, List.of(), address));
+        comparison.add(Contender.RAW, (its, contender) -> new Driver(its, raw, List.of(), address));
         comparison.add(
                 Contender.EMBEDDED,
-                () -> new Driver(
-                        rig, OnInlay.class, List.of(), rig.manifests(manifest).toString()));
-        for (Map.Entry<Contender, Path> program : rig.settings().sidecars().entrySet()) {
-            comparison.add(
-                    program.getKey(), () -> sidecar(rig, program.getKey().label(), program.getValue(), manifest));
-        }
+                (its, contender) -> new Driver(
+                        its, OnInlay.class, List.of(), its.manifests(manifest).toString(), contender.label()));
+        comparison.addSidecars((its, contender) ->
+                sidecar(its, contender.label(), its.settings().program(contender), manifest));
         return comparison;
     }
 
@@ -90,18 +86,17 @@ public final class EventBenchmark {
         return new SidecarEntrant(rig, events.roundTrips(event -> api.post(path, event)), sidecar);
     }
 
-    /** The driver with the embedded runtime. The argument is the folder with the manifest. */
+    /** The driver with the embedded runtime. The arguments are the folder with the manifest and its name. */
     static final class OnInlay {
-
-        private static final String NAME = "embedded";
 
         private OnInlay() {}
 
         public static void main(String[] arguments) {
             PendingEvents events = new PendingEvents();
-            InlayRuntime runtime = Embedded.start(NAME, arguments[0]);
+            String name = arguments[1];
+            InlayRuntime runtime = Embedded.start(name, arguments[0]);
             Embedded.serve(runtime, request -> switch (request.method()) {
-                case "dapr/subscribe" -> Mono.just(Embedded.response(200, Payloads.utf8(subscriptions(NAME))));
+                case "dapr/subscribe" -> Mono.just(Embedded.response(200, Payloads.utf8(subscriptions(name))));
                 case METHOD ->
                     request.body().toBytes(RuntimeOptions.DEFAULT_MAX_BODY_SIZE).map(event -> {
                         events.arrived(event);
@@ -111,7 +106,7 @@ public final class EventBenchmark {
             });
             PublishClient client = runtime.client(PublishClient.class);
             PublishOptions json = PublishOptions.DEFAULT.withContentType("application/json");
-            Driver.serve(arguments, events.roundTrips(event -> client.publish(Manifests.PUBSUB, NAME, event, json)));
+            Driver.serve(arguments, events.roundTrips(event -> client.publish(Manifests.PUBSUB, name, event, json)));
         }
     }
 }

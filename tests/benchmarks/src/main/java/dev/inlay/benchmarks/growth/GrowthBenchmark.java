@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.growth;
 
+import dev.inlay.benchmarks.rig.Attempt;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
 import dev.inlay.benchmarks.table.Contender;
@@ -8,6 +9,7 @@ import dev.inlay.benchmarks.table.Row;
 import dev.inlay.benchmarks.workflow.WorkflowDeployment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -74,9 +76,16 @@ public final class GrowthBenchmark {
             return label.work().formatted(String.format(Locale.ROOT, "%,d → %,d", usualSize, 10 * usualSize));
         }
 
-        List<Figure> measure(Settings settings, Start start, Path sidecar) throws IOException {
-            try (Rig rig = new Rig(settings)) {
-                Trial trial = start.start(rig, sidecar);
+        List<Figure> attempt(Settings settings, Start start, Contender contender) {
+            return Attempt.of(
+                            "'" + work(labels.get(0)) + "' of " + contender.label(),
+                            () -> measure(settings, start, contender))
+                    .orElse(Collections.nCopies(labels.size(), Figure.FAILED));
+        }
+
+        private List<Figure> measure(Settings settings, Start start, Contender contender) throws IOException {
+            try (Rig rig = new Rig(settings, contender)) {
+                Trial trial = start.start(rig, settings.program(contender));
                 trial.warmUp(usualSize);
                 List<Double> usual = trial.run(usualSize);
                 List<Double> tenfold = trial.run(10 * usualSize);
@@ -87,7 +96,7 @@ public final class GrowthBenchmark {
         }
     }
 
-    public static void run(Rig rig, Consumer<Row> rows) throws IOException {
+    public static void run(Rig rig, Consumer<Row> rows) {
         Settings settings = rig.settings();
         for (Scenario scenario : SCENARIOS) {
             String[] works = scenario.labels().stream().map(scenario::work).toArray(String[]::new);
@@ -95,15 +104,18 @@ public final class GrowthBenchmark {
                 continue;
             }
             Map<Contender, List<Figure>> figures = new EnumMap<>(Contender.class);
-            for (Map.Entry<Contender, Path> program : settings.sidecars().entrySet()) {
-                figures.put(program.getKey(), scenario.measure(settings, scenario.programs(), program.getValue()));
+            for (Contender contender : settings.sidecars()) {
+                figures.put(contender, scenario.attempt(settings, scenario.programs(), contender));
             }
             report(scenario, "", figures, rows);
-            for (Map.Entry<String, Start> mode : scenario.sidecarModes().entrySet()) {
-                if (settings.includes(Contender.SIDECAR)) {
-                    figures.put(Contender.SIDECAR, scenario.measure(settings, mode.getValue(), settings.sidecar()));
-                    report(scenario, ", " + mode.getKey(), figures, rows);
-                }
+            List<Contender> inlays = settings.sidecars().stream()
+                    .filter(contender -> contender != Contender.DAPRD)
+                    .toList();
+            if (!inlays.isEmpty()) {
+                scenario.sidecarModes().forEach((mode, start) -> {
+                    inlays.forEach(contender -> figures.put(contender, scenario.attempt(settings, start, contender)));
+                    report(scenario, ", " + mode, figures, rows);
+                });
             }
         }
     }

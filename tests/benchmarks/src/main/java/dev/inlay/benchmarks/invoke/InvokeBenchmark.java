@@ -69,17 +69,18 @@ public final class InvokeBenchmark {
         }
     }
 
-    private void onNetty() throws IOException {
-        comparison.add(Contender.RAW, () -> {
+    private void onNetty() {
+        comparison.add(Contender.RAW, (its, contender) -> {
             String port = Integer.toString(FreePorts.find());
-            return new Driver(rig, Callers.Direct.class, List.of(rig.java(Orders.OnNetty.class, port)), port);
+            return new Driver(its, Callers.Direct.class, List.of(its.java(Orders.OnNetty.class, port)), port);
         });
-        comparison.add(Contender.EMBEDDED, () -> {
+        comparison.add(Contender.EMBEDDED, (its, contender) -> {
             String configuration = Files.writeString(
-                            rig.newFolder("embedded").resolve("config.yaml"), configuration(null))
+                            its.newFolder("embedded").resolve("config.yaml"), configuration(null))
                     .toString();
-            return new Driver(
-                    rig, Callers.OnInlay.class, List.of(rig.java(Orders.OnInlay.class, configuration)), configuration);
+            ChildProcess orders = its.java(Orders.OnInlay.class, configuration);
+            orders.awaitReady(() -> orders.lines().contains(Orders.OnInlay.READY));
+            return new Driver(its, Callers.OnInlay.class, List.of(orders), configuration);
         });
         addSidecars(rig.own(Orders.OnNetty.start(0)).port(), null, sidecar -> sidecar);
         comparison.measureEarlyAndSteady(SMALL);
@@ -89,16 +90,19 @@ public final class InvokeBenchmark {
 
     private void onTomcat() throws IOException {
         int port = FreePorts.find();
-        ChildProcess plain = servlet(port, null, List.of("--inlay.enabled=false"));
+        ChildProcess plain = servlet(rig, port, null, List.of("--inlay.enabled=false"));
         comparison.add(
-                Contender.RAW, () -> new Driver(rig, Callers.Direct.class, List.of(plain), Integer.toString(port)));
-        addStarter(
-                null,
-                List.of(
+                Contender.RAW,
+                (its, contender) -> new Driver(its, Callers.Direct.class, List.of(plain), Integer.toString(port)));
+        comparison.add(
+                Contender.EMBEDDED,
+                (its, contender) -> withStarter(
+                        its,
+                        null,
                         "--inlay.name-resolution.type=sqlite",
                         "--inlay.name-resolution.configuration.connectionString=" + names()));
         addSidecars(port, null, sidecar -> sidecar);
-        comparison.measure(SERVLET);
+        comparison.measureWithLatency(SERVLET);
     }
 
     private void withMtlsAndTracing() throws IOException {
@@ -108,11 +112,17 @@ public final class InvokeBenchmark {
                         .then(response.status(202).send()))));
         String zipkin = "http://127.0.0.1:" + collector.port() + SPANS;
         // The members of a cluster always use mutual TLS.
-        String redis = "127.0.0.1:" + rig.own(new Redis()).port();
-        addStarter(zipkin, List.of("--inlay.cluster.store=redis", "--inlay.cluster.metadata.redisHost=" + redis));
+        comparison.add(
+                Contender.EMBEDDED,
+                (its, contender) -> withStarter(
+                        its,
+                        zipkin,
+                        "--inlay.cluster.store=redis",
+                        "--inlay.cluster.metadata.redisHost=127.0.0.1:"
+                                + its.own(new Redis()).port()));
         if (!rig.settings().sidecars().isEmpty()) {
             int port = FreePorts.find();
-            servlet(port, zipkin, List.of("--inlay.enabled=false"));
+            servlet(rig, port, zipkin, List.of("--inlay.enabled=false"));
             addSidecars(port, zipkin, withSentry());
         }
         comparison.measure(SECURE);
@@ -137,7 +147,8 @@ public final class InvokeBenchmark {
                 .environment("NAMESPACE", "default");
     }
 
-    private ChildProcess servlet(int port, @Nullable String zipkin, List<String> others) throws IOException {
+    private static ChildProcess servlet(Rig rig, int port, @Nullable String zipkin, List<String> others)
+            throws IOException {
         List<String> properties = new ArrayList<>(others);
         properties.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port));
         ChildProcess application =
@@ -147,32 +158,30 @@ public final class InvokeBenchmark {
         return application;
     }
 
-    private void addStarter(@Nullable String zipkin, List<String> properties) throws IOException {
-        comparison.add(
-                Contender.EMBEDDED,
-                () -> new Driver(
-                        rig,
-                        Callers.WithStarter.class,
-                        List.of(servlet(FreePorts.find(), zipkin, properties)),
-                        SpringApplications.arguments("caller", zipkin, properties)));
+    private static Driver withStarter(Rig rig, @Nullable String zipkin, String... properties) throws IOException {
+        return new Driver(
+                rig,
+                Callers.WithStarter.class,
+                List.of(servlet(rig, FreePorts.find(), zipkin, List.of(properties))),
+                SpringApplications.arguments("caller", zipkin, List.of(properties)));
     }
 
-    private void addSidecars(int appPort, @Nullable String zipkin, UnaryOperator<Daprd.Builder> settings)
-            throws IOException {
-        for (Map.Entry<Contender, Path> program : rig.settings().sidecars().entrySet()) {
+    private void addSidecars(int appPort, @Nullable String zipkin, UnaryOperator<Daprd.Builder> settings) {
+        comparison.addSidecars((its, contender) -> {
+            Path program = its.settings().program(contender);
             String configuration = configuration(zipkin);
-            Daprd callee = rig.sidecar(
-                    program.getValue(),
+            Daprd callee = its.sidecar(
+                    program,
                     settings.apply(Daprd.withAppId(Orders.APP_ID)
                             .configuration(configuration)
                             .appPort(appPort)));
-            Daprd caller = rig.sidecar(
-                    program.getValue(), settings.apply(Daprd.withAppId("caller").configuration(configuration)));
-            comparison.add(program.getKey(), () -> new SidecarEntrant(rig, operations(caller), caller, callee));
-        }
+            Daprd caller = its.sidecar(
+                    program, settings.apply(Daprd.withAppId("caller").configuration(configuration)));
+            return new SidecarEntrant(its, operations(its, caller), caller, callee);
+        });
     }
 
-    private Map<String, Operation> operations(Daprd sidecar) {
+    private static Map<String, Operation> operations(Rig rig, Daprd sidecar) {
         HttpApiClient http = new HttpApiClient(sidecar.httpPort());
         GrpcApiClient grpc = rig.own(new GrpcApiClient(sidecar.grpcPort()));
         String path = "/v1.0/invoke/" + Orders.APP_ID + "/method" + Orders.PATH;

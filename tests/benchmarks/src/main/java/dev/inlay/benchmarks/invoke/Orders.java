@@ -37,6 +37,9 @@ public final class Orders {
     /** On the embedded runtime, with the Configuration in the first argument. */
     static final class OnInlay {
 
+        /** The line that it prints when it has started. */
+        static final String READY = "ready";
+
         private OnInlay() {}
 
         public static void main(String[] arguments) {
@@ -46,6 +49,7 @@ public final class Orders {
                     request -> request.body()
                             .toBytes(RuntimeOptions.DEFAULT_MAX_BODY_SIZE)
                             .map(order -> Embedded.response(request.method().equals(METHOD) ? 200 : 404, response)));
+            System.out.println(READY);
             Mono.never().block();
         }
     }

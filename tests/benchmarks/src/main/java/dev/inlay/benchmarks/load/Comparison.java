@@ -10,206 +10,183 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures contenders in turns, so that a change of the machine's speed affects all of them alike. */
+/**
+ * Measures contenders in turns, so that a change of the machine's speed affects all of them alike. They start one after the other. One
+ * that fails is marked in its row, and the others go on.
+ */
 public final class Comparison {
 
     /** The warm-up of a row about a young process. */
     public static final Duration EARLY = Duration.ofSeconds(8);
 
+    /** At the default rate, a round then has 1,000 calls, ten of them above the percentile. */
+    private static final int LATENCY_STRETCH = 2;
+
+    private final Rig rig;
     private final Settings settings;
     private final Consumer<Row> rows;
     private final Pace pace;
-    private final Map<Contender, Entrant> entrants = new EnumMap<>(Contender.class);
-    private final Map<String, Entrant> sidecarModes = new LinkedHashMap<>();
+    private final List<Participant> participants = new ArrayList<>();
 
     public Comparison(Rig rig, Consumer<Row> rows) {
         this(rig, rows, Pace.SHORT_CALLS);
     }
 
     public Comparison(Rig rig, Consumer<Row> rows, Pace pace) {
+        this.rig = rig;
         this.settings = rig.settings();
         this.rows = rows;
         this.pace = pace;
     }
 
-    /** Starts the programs of a contender. */
+    /** Starts the programs of a contender, and waits until they are ready. */
     @FunctionalInterface
     public interface Start {
-        Entrant start() throws IOException;
+
+        /** @param its the rig of this contender alone, which has its build of Inlay */
+        Entrant start(Rig its, Contender contender) throws IOException;
     }
 
-    /** Starts a contender, if it takes part. */
-    public void add(Contender contender, Start start) throws IOException {
-        if (settings.includes(contender)) {
-            entrants.put(contender, start.start());
-        }
+    /** Adds a contender and its predecessor, as far as they take part. */
+    public void add(Contender contender, Start start) {
+        add(contender, "", start);
     }
 
-    /** Starts Inlay's sidecar in another mode. It takes turns with the others, and gets rows of its own that repeat their figures. */
-    public void addSidecarMode(String mode, Start start) throws IOException {
-        if (settings.includes(Contender.SIDECAR)) {
-            sidecarModes.put(mode, start.start());
-        }
+    /** The same in another mode. It takes turns with the others, and gets rows of its own that repeat their figures. */
+    public void add(Contender contender, String mode, Start start) {
+        Stream.of(Contender.values())
+                .filter(candidate -> candidate.current() == contender && settings.includes(candidate))
+                .forEach(candidate -> participants.add(new Participant(rig, candidate, mode, start)));
+    }
+
+    /** Adds daprd and Inlay's sidecars. */
+    public void addSidecars(Start start) {
+        add(Contender.DAPRD, start);
+        add(Contender.SIDECAR, start);
     }
 
     /** Measures works at their steady rates. */
-    public void measure(String... works) throws IOException {
+    public void measure(String... works) {
         for (String work : works) {
-            if (settings.includes(work) && settings.countsAllocation()) {
-                countAllocation(work);
-            } else if (settings.includes(work)) {
-                compare(work, runs(work), false);
-            }
+            measure(work, runs -> compare(work, runs, false, false));
         }
+    }
+
+    /** Measures a work at its steady rate, and then its latency at a fixed rate. */
+    public void measureWithLatency(String work) {
+        measure(work, runs -> compare(work, runs, false, true));
     }
 
     /** Measures the first work of new processes twice: after {@link #EARLY}, and at its steady rate. */
-    public void measureEarlyAndSteady(String work) throws IOException {
-        if (settings.countsAllocation()) {
-            measure(work);
-        } else if (settings.includes(work)) {
-            List<Run> runs = runs(work);
-            compare(work + ", after " + EARLY.toSeconds() + " s", runs, true);
-            compare(work, runs, false);
-        }
+    public void measureEarlyAndSteady(String work) {
+        measure(work, runs -> {
+            compare(work + ", after " + EARLY.toSeconds() + " s", runs, true, false);
+            compare(work, runs, false, false);
+        });
     }
 
-    /** Reports the resident memory of each contender's largest sidecar. */
+    /** Reports the resident memory of each contender's largest sidecar. One that has failed has not done all the work. */
     public void measureMemory(String work) {
         Map<Contender, Figure> figures = new EnumMap<>(Contender.class);
-        entrants.forEach((contender, entrant) -> entrant.sidecars().stream()
-                .map(MeasuredProcess::residentMebibytes)
-                .max(Double::compare)
-                .ifPresent(mebibytes -> figures.put(contender, Figure.of(List.of(mebibytes)))));
-        report(work, "MiB", figures);
-    }
-
-    private void countAllocation(String work) throws IOException {
-        Map<Contender, Figure> figures = new EnumMap<>(Contender.class);
-        for (Run run : runs(work)) {
-            if (run.contender != Contender.DAPRD && run.mode == null) {
-                List<MeasuredProcess> jvms =
-                        run.entrant.sidecars().isEmpty() ? run.entrant.processes() : run.entrant.sidecars();
-                figures.put(run.contender, Figure.of(List.of(Allocation.bytesPerCall(run.load, jvms))));
+        for (Participant participant : participants) {
+            if (participant.contender().isSidecar() && participant.hasFailed()) {
+                figures.put(participant.contender(), Figure.FAILED);
+            } else if (participant.contender().isSidecar() && participant.isRunning()) {
+                figures.put(
+                        participant.contender(),
+                        participant.attempt(work, Comparison::memory).orElse(Figure.FAILED));
             }
         }
-        report(work, "bytes", figures);
-    }
-
-    private List<Run> runs(String work) {
-        List<Run> runs = new ArrayList<>();
-        entrants.forEach((contender, entrant) -> addRun(runs, work, contender, null, entrant));
-        sidecarModes.forEach((mode, entrant) -> addRun(runs, work, Contender.SIDECAR, mode, entrant));
-        return runs;
-    }
-
-    private void addRun(List<Run> runs, String work, Contender contender, @Nullable String mode, Entrant entrant) {
-        Load load = entrant.load(work);
-        if (load != null) {
-            runs.add(new Run(contender, mode, entrant, load, pace));
+        if (!figures.isEmpty()) {
+            rows.accept(new Row(work, "MiB", figures));
         }
     }
 
-    private void compare(String work, List<Run> runs, boolean isEarly) throws IOException {
-        for (Run run : runs) {
-            run.warmUp(
-                    isEarly, isEarly && EARLY.compareTo(settings.warmUpLimit()) < 0 ? EARLY : settings.warmUpLimit());
+    private static Figure memory(Entrant entrant) {
+        return Figure.of(List.of(entrant.sidecars().stream()
+                .mapToDouble(MeasuredProcess::residentMebibytes)
+                .max()
+                .orElseThrow()));
+    }
+
+    private void measure(String work, Consumer<List<Run>> speed) {
+        if (!settings.includes(work)) {
+            return;
         }
+        List<Run> runs = participants.stream()
+                .filter(participant -> !settings.countsAllocation() || participant.contender() != Contender.DAPRD)
+                .flatMap(participant -> Run.of(participant, work, pace).stream())
+                .toList();
+        if (settings.countsAllocation()) {
+            report(work, "bytes", inMode("", runs), Run::allocation);
+        } else {
+            speed.accept(runs);
+        }
+    }
+
+    private void compare(String work, List<Run> runs, boolean isEarly, boolean withLatency) {
+        Duration limit = isEarly && EARLY.compareTo(settings.warmUpLimit()) < 0 ? EARLY : settings.warmUpLimit();
+        runs.forEach(run -> run.warmUp(isEarly, limit));
+        Duration length = pace.stretched(settings.roundLength());
+        inTurns(runs, run -> run.measureRate(length));
+        // Taken now, so that a failure at the fixed rate leaves them as they are.
+        Map<Run, Figure> rates = runs.stream().collect(Collectors.toMap(run -> run, Run::rate));
+        if (withLatency) {
+            inTurns(runs, run -> run.measureLatency(length.multipliedBy(LATENCY_STRETCH), settings.fixedRate()));
+        }
+        for (String mode :
+                runs.stream().map(run -> run.participant().mode()).distinct().toList()) {
+            List<Run> shown = inMode(mode, runs);
+            report(mode.isEmpty() ? work : work + ", " + mode, Row.RATE, shown, rates::get);
+            report("", "CPU µs", shown, Run::cpuTime);
+            if (withLatency) {
+                report(
+                        "",
+                        String.format(Locale.ROOT, "p99 µs at %,d per s", settings.fixedRate()),
+                        shown,
+                        Run::latency);
+            }
+        }
+    }
+
+    private void inTurns(List<Run> runs, Consumer<Run> turn) {
         for (int round = 0; round < settings.rounds(); round++) {
-            for (Run run : runs) {
-                run.measure(pace.stretched(settings.roundLength()));
-            }
-        }
-        List<Run> usual = runs.stream().filter(run -> run.mode == null).toList();
-        reportRates(work, usual);
-        for (Run run : runs) {
-            if (run.mode != null) {
-                reportRates(
-                        work + ", " + run.mode,
-                        Stream.concat(usual.stream(), Stream.of(run)).toList());
-            }
+            runs.forEach(turn);
         }
     }
 
-    /** @param runs the last one of each contender counts */
-    private void reportRates(String work, List<Run> runs) {
-        Map<Contender, Figure> rates = new EnumMap<>(Contender.class);
-        Map<Contender, Figure> cpu = new EnumMap<>(Contender.class);
+    /** Returns the runs in a mode, and the usual runs of the contenders that do not have it. */
+    private static List<Run> inMode(String mode, List<Run> runs) {
+        Map<Contender, Run> chosen = new EnumMap<>(Contender.class);
         for (Run run : runs) {
-            rates.put(run.contender, new Figure(run.rates, null, run.warmUp));
-            if (!run.entrant.charged().isEmpty()) {
-                cpu.put(run.contender, Figure.of(run.cpuMicros));
+            if (run.participant().mode().equals(mode)) {
+                chosen.put(run.participant().contender(), run);
+            } else if (run.participant().mode().isEmpty()) {
+                chosen.putIfAbsent(run.participant().contender(), run);
             }
         }
-        report(work, Row.RATE, rates);
-        report("", "CPU µs", cpu);
+        return List.copyOf(chosen.values());
     }
 
-    private void report(String work, String unit, Map<Contender, Figure> figures) {
+    private void report(String work, String unit, List<Run> runs, Function<Run, @Nullable Figure> result) {
+        Map<Contender, Figure> figures = new EnumMap<>(Contender.class);
+        for (Run run : runs) {
+            Figure figure = result.apply(run);
+            if (figure != null) {
+                figures.put(run.participant().contender(), figure);
+            }
+        }
         if (!figures.isEmpty()) {
             rows.accept(new Row(work, unit, figures));
-        }
-    }
-
-    /** One work of one contender. */
-    private static final class Run {
-
-        private final Contender contender;
-        private final @Nullable String mode;
-        private final Entrant entrant;
-        private final Load load;
-        private final Pace pace;
-        private final List<Double> rates = new ArrayList<>();
-        private final List<Double> cpuMicros = new ArrayList<>();
-        private Duration underLoad = Duration.ZERO;
-        private Duration warmUp = Duration.ZERO;
-
-        Run(Contender contender, @Nullable String mode, Entrant entrant, Load load, Pace pace) {
-            this.contender = contender;
-            this.mode = mode;
-            this.entrant = entrant;
-            this.load = load;
-            this.pace = pace;
-        }
-
-        void warmUp(boolean untilLimit, Duration limit) throws IOException {
-            WarmUp progress = new WarmUp();
-            Duration length = pace.stretched(WarmUp.STEP);
-            while (underLoad.compareTo(limit) < 0 && (untilLimit || !progress.isSteady())) {
-                Duration before = sum(entrant.processes(), MeasuredProcess::compilationTime);
-                Round step = load.run(length);
-                progress.add(
-                        step,
-                        sum(entrant.processes(), MeasuredProcess::compilationTime)
-                                .minus(before));
-                underLoad = underLoad.plus(length);
-            }
-            pace.awaitPause();
-            warmUp = underLoad;
-            rates.clear();
-            cpuMicros.clear();
-        }
-
-        void measure(Duration length) throws IOException {
-            Duration before = sum(entrant.charged(), MeasuredProcess::cpuTime);
-            Round round = load.run(length);
-            pace.awaitPause();
-            Duration cpu = sum(entrant.charged(), MeasuredProcess::cpuTime).minus(before);
-            underLoad = underLoad.plus(length);
-            rates.add(round.rate());
-            cpuMicros.add(cpu.toNanos() / 1e3 / round.calls());
-        }
-
-        private static Duration sum(List<MeasuredProcess> processes, Function<MeasuredProcess, Duration> time) {
-            return processes.stream().map(time).reduce(Duration.ZERO, Duration::plus);
         }
     }
 }

@@ -24,19 +24,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A JVM that generates the load of one contender, so that no other's code spoils its profiles or shares its warm-up. It gets a line with
- * the length and the name of a work, and returns a line with the result.
+ * the length, the rate and the name of a work, and returns a line with the result.
  */
 public final class Driver implements Entrant {
 
     private static final String PORT = "--driver-port=";
     private static final String UNKNOWN = "unknown";
 
+    /** In place of a rate: as fast as the responses allow. */
+    private static final int CLOSED_LOOP = 0;
+
     private final int port;
     private final ChildProcess process;
     private final List<MeasuredProcess> processes;
 
     /**
-     * Starts a driver.
+     * Starts a driver and waits until it is ready, so that the start of the next program does not compete with it.
      *
      * @param main a class whose main method calls {@link #serve}; it gets the arguments, and one more after them
      * @param servers the JVMs that it calls
@@ -69,6 +72,11 @@ public final class Driver implements Entrant {
         this.processes = Stream.concat(Stream.of(process), servers.stream())
                 .map(MeasuredProcess::new)
                 .toList();
+        process.awaitReady(() -> UNKNOWN.equals(exchange("", Duration.ZERO, CLOSED_LOOP)));
+    }
+
+    public ChildProcess process() {
+        return process;
     }
 
     /**
@@ -89,11 +97,17 @@ public final class Driver implements Entrant {
         try (ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
             while (true) {
                 try (Socket socket = server.accept()) {
-                    String[] request = readLine(socket).split(" ", 2);
-                    Operation operation = operations.get(request[1]);
+                    String[] request = readLine(socket).split(" ", 3);
+                    Operation operation = operations.get(request[2]);
                     writeLine(
                             socket,
-                            operation == null ? UNKNOWN : run(generator, operation, Duration.parse(request[0])));
+                            operation == null
+                                    ? UNKNOWN
+                                    : run(
+                                            generator,
+                                            operation,
+                                            Duration.parse(request[0]),
+                                            Integer.parseInt(request[1])));
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -102,7 +116,10 @@ public final class Driver implements Entrant {
         }
     }
 
-    private static String run(LoadGenerator generator, Operation operation, Duration length) {
+    private static String run(LoadGenerator generator, Operation operation, Duration length, int rate) {
+        if (rate != CLOSED_LOOP) {
+            return new FixedRate(rate).latency(operation, length).toString();
+        }
         if (length.isZero()) {
             HttpApiClient.awaitSuccess(operation::call);
         }
@@ -114,21 +131,29 @@ public final class Driver implements Entrant {
     public @Nullable Load load(String work) {
         AtomicReference<String> first = new AtomicReference<>("");
         process.awaitReady(() -> {
-            first.set(exchange(work, Duration.ZERO));
+            first.set(exchange(work, Duration.ZERO, CLOSED_LOOP));
             return true;
         });
         if (UNKNOWN.equals(first.get())) {
             return null;
         }
-        return length -> {
-            String[] response = exchange(work, length).split(" ", 2);
-            return new Round(Long.parseLong(response[0]), Duration.parse(response[1]));
+        return new Load() {
+            @Override
+            public Round run(Duration length) throws IOException {
+                String[] response = exchange(work, length, CLOSED_LOOP).split(" ", 2);
+                return new Round(Long.parseLong(response[0]), Duration.parse(response[1]));
+            }
+
+            @Override
+            public Duration latency(Duration length, int callsPerSecond) throws IOException {
+                return Duration.parse(exchange(work, length, callsPerSecond));
+            }
         };
     }
 
-    private String exchange(String work, Duration length) throws IOException {
+    private String exchange(String work, Duration length, int rate) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            writeLine(socket, length + " " + work);
+            writeLine(socket, length + " " + rate + " " + work);
             return readLine(socket);
         } catch (EOFException e) {
             throw new IllegalStateException("'" + work + "' has failed:\n" + String.join("\n", process.lines()), e);

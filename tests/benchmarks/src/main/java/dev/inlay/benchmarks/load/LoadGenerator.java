@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 record LoadGenerator(int concurrency) {
 
     /** The maximum time to wait for the last responses. */
-    private static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(60);
+    static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(60);
 
     /** Fails with the first call that fails: a rate that includes failures means nothing. */
     Round run(Operation operation, Duration length) {

@@ -5,6 +5,7 @@ import dev.inlay.benchmarks.rig.MeasuredProcess;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.testkit.daprd.Daprd;
 import dev.inlay.testkit.process.ChildProcess;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,7 +33,17 @@ public final class SidecarEntrant implements Entrant {
         }
         HttpApiClient.awaitSuccess(
                 operation::call, sidecars.stream().map(Daprd::process).toArray(ChildProcess[]::new));
-        return length -> generator.run(operation, length);
+        return new Load() {
+            @Override
+            public Round run(Duration length) {
+                return generator.run(operation, length);
+            }
+
+            @Override
+            public Duration latency(Duration length, int callsPerSecond) {
+                return new FixedRate(callsPerSecond).latency(operation, length);
+            }
+        };
     }
 
     @Override

@@ -82,7 +82,7 @@ public final class Manifests {
                 apiVersion: dapr.io/v1alpha1
                 kind: Component
                 metadata: {name: %s}
-                spec: {type: %s, version: %s, metadata: [%s]}
+                spec: {type: %s, version: %s, initTimeout: 60s, metadata: [%s]}
                 """.formatted(name, type, version, String.join(", ", fields));
     }
 }

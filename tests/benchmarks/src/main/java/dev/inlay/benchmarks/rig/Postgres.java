@@ -16,6 +16,7 @@ public final class Postgres implements AutoCloseable {
     public static final String USER = "postgres";
 
     private final EmbeddedPostgres server;
+    private int databases;
 
     /** Starts a server that does not wait for the disk ({@code fsync} is off). */
     public Postgres() throws IOException {
@@ -45,7 +46,9 @@ public final class Postgres implements AutoCloseable {
     }
 
     /** Creates an empty database, and returns its JDBC URL. */
-    public String newDatabase(String name) throws IOException {
+    public String newDatabase(String prefix) throws IOException {
+        databases++;
+        String name = prefix + databases;
         try (Connection connection = server.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE " + name);

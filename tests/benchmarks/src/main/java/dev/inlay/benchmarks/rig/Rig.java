@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.rig;
 
+import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.testkit.daprd.ControlPlaneProgram;
 import dev.inlay.testkit.daprd.Daprd;
 import dev.inlay.testkit.process.ChildProcess;
@@ -20,11 +21,18 @@ import org.springframework.util.FileSystemUtils;
 public final class Rig implements AutoCloseable {
 
     private final Settings settings;
+    private final Path build;
     private final Path folder;
     private final Deque<AutoCloseable> owned = new ArrayDeque<>();
 
     public Rig(Settings settings) throws IOException {
+        this(settings, Contender.EMBEDDED);
+    }
+
+    /** A rig whose JVMs and control plane are of the build of a contender. */
+    public Rig(Settings settings, Contender contender) throws IOException {
         this.settings = settings;
+        this.build = settings.buildOf(contender);
         this.folder = Files.createTempDirectory("inlay-benchmark-");
     }
 
@@ -74,8 +82,11 @@ public final class Rig implements AutoCloseable {
         String tier = "-XX:TieredStopAtLevel=" + (compilers == Compilers.C1 || settings.countsAllocation() ? 1 : 4);
         List<String> options = List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", tier, "-Duser.home=" + home);
         List<String> command = new ArrayList<>(ChildProcess.javaCommand(options, main, arguments));
+        int classPath = command.indexOf("-cp") + 1;
+        if (!build.equals(settings.repository())) {
+            command.set(classPath, new PredecessorClassPath(settings.repository(), build).of(command.get(classPath)));
+        }
         if (libraries != null) {
-            int classPath = command.indexOf("-cp") + 1;
             command.set(classPath, libraries.resolve("*") + File.pathSeparator + command.get(classPath));
         }
         return own(ChildProcess.start(
@@ -105,17 +116,21 @@ public final class Rig implements AutoCloseable {
 
     /** Returns a program of Inlay's control plane. */
     public Path controlPlane(String name) {
-        return settings.repository().resolve("control-plane/target/bin").resolve(name);
+        return build.resolve("control-plane/target/bin").resolve(name);
     }
 
     @Override
     public void close() throws IOException {
+        IOException failure = new IOException("a program of the benchmark did not stop");
         while (!owned.isEmpty()) {
             try {
                 owned.pop().close();
             } catch (Exception e) {
-                throw new IOException("a program of the benchmark did not stop", e);
+                failure.addSuppressed(e);
             }
+        }
+        if (failure.getSuppressed().length > 0) {
+            throw failure;
         }
         FileSystemUtils.deleteRecursively(folder);
     }

@@ -4,8 +4,9 @@ import dev.inlay.benchmarks.table.Contender;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,41 +18,50 @@ import org.jspecify.annotations.Nullable;
  * @param roundLength the duration of a measurement ({@code BENCH_SECONDS})
  * @param warmUpLimit the longest warm-up of a contender ({@code BENCH_WARMUP_SECONDS})
  * @param concurrency the number of concurrent callers ({@code BENCH_CONCURRENCY})
+ * @param fixedRate the calls per second at which latency is measured ({@code BENCH_RATE})
  * @param operations selects rows by their work ({@code BENCH_OPERATIONS})
  * @param contenders selects contenders by their name ({@code BENCH_CONTENDERS})
  * @param countsAllocation whether to report the bytes that a call allocates instead of its speed ({@code BENCH_ALLOCATION})
  * @param daprd the path of daprd ({@code DAPR_BIN}); null if it is not set
  * @param sidecar the path of Inlay's sidecar ({@code SIDECAR_BIN}); by default the one that the build has created
  * @param repository the root of the repository, in which everything is built
+ * @param predecessor the root of another build, which takes part too ({@code BENCH_PREDECESSOR}); null if it is not set
  */
 public record Settings(
         int rounds,
         Duration roundLength,
         Duration warmUpLimit,
         int concurrency,
+        int fixedRate,
         Pattern operations,
         Pattern contenders,
         boolean countsAllocation,
         @Nullable Path daprd,
         Path sidecar,
-        Path repository) {
+        Path repository,
+        @Nullable Path predecessor) {
+
+    private static final String SIDECAR = "sidecar/target/bin/daprd";
 
     /** Reads the settings. */
     public static Settings from(Map<String, String> environment) {
-        Path repository =
-                Path.of(System.getProperty("benchmark.repository", "")).toAbsolutePath();
+        Path repository = Path.of(System.getProperty("benchmark.repository", ""))
+                .toAbsolutePath()
+                .normalize();
         Path sidecar = program("SIDECAR_BIN", environment.get("SIDECAR_BIN"));
         return new Settings(
                 number(environment, "BENCH_ROUNDS", 5),
                 Duration.ofSeconds(number(environment, "BENCH_SECONDS", 1)),
                 Duration.ofSeconds(number(environment, "BENCH_WARMUP_SECONDS", 60)),
                 number(environment, "BENCH_CONCURRENCY", 16),
+                number(environment, "BENCH_RATE", 500),
                 Pattern.compile(environment.getOrDefault("BENCH_OPERATIONS", ""), Pattern.CASE_INSENSITIVE),
                 Pattern.compile(environment.getOrDefault("BENCH_CONTENDERS", ""), Pattern.CASE_INSENSITIVE),
                 Boolean.parseBoolean(environment.get("BENCH_ALLOCATION")),
                 program("DAPR_BIN", environment.get("DAPR_BIN")),
-                sidecar == null ? repository.resolve("sidecar/target/bin/daprd") : sidecar,
-                repository);
+                sidecar == null ? repository.resolve(SIDECAR) : sidecar,
+                repository,
+                build(environment.get("BENCH_PREDECESSOR")));
     }
 
     /** Whether one of these works is to be measured. */
@@ -61,17 +71,41 @@ public record Settings(
 
     /** Whether a contender takes part. */
     public boolean includes(Contender contender) {
-        return contenders.matcher(contender.label()).find() && (contender != Contender.DAPRD || daprd != null);
+        return contenders.matcher(contender.label()).find()
+                && (contender != Contender.DAPRD || daprd != null)
+                && (!contender.isPredecessor() || predecessor != null);
     }
 
-    /** Returns the programs of the sidecars that take part. */
-    public Map<Contender, Path> sidecars() {
-        Map<Contender, Path> programs = new EnumMap<>(Map.of(Contender.SIDECAR, sidecar));
-        if (daprd != null) {
-            programs.put(Contender.DAPRD, daprd);
+    /** Returns the sidecars that take part. */
+    public List<Contender> sidecars() {
+        return Stream.of(Contender.values())
+                .filter(contender -> contender.isSidecar() && includes(contender))
+                .toList();
+    }
+
+    /** Returns the program of a sidecar that takes part. */
+    public Path program(Contender contender) {
+        if (contender == Contender.DAPRD) {
+            return Objects.requireNonNull(daprd);
         }
-        programs.keySet().removeIf(contender -> !includes(contender));
-        return programs;
+        return contender.isPredecessor() ? buildOf(contender).resolve(SIDECAR) : sidecar;
+    }
+
+    /** Returns the root of the build from which a contender gets Inlay. */
+    public Path buildOf(Contender contender) {
+        return contender.isPredecessor() ? Objects.requireNonNull(predecessor) : repository;
+    }
+
+    private static @Nullable Path build(@Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return null;
+        }
+        Path path = Path.of(text).toAbsolutePath().normalize();
+        if (!Files.isDirectory(path.resolve("runtime/target"))) {
+            throw new IllegalArgumentException(
+                    "BENCH_PREDECESSOR is '" + text + "' (expected: the root of a repository in which Inlay is built)");
+        }
+        return path;
     }
 
     private static int number(Map<String, String> environment, String name, int defaultValue) {

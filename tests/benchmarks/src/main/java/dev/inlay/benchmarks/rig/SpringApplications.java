@@ -1,5 +1,6 @@
 package dev.inlay.benchmarks.rig;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,6 +13,14 @@ public final class SpringApplications {
     private static final String TRACING = "org.springframework.boot.actuate.autoconfigure.tracing.";
 
     private SpringApplications() {}
+
+    /** Returns the properties of the members of a new cluster. */
+    public static List<String> newCluster(Postgres postgres) throws IOException {
+        return List.of(
+                "--inlay.cluster.store=postgresql",
+                "--spring.datasource.url=" + postgres.newDatabase("inlay"),
+                "--spring.datasource.username=" + Postgres.USER);
+    }
 
     /**
      * Returns the arguments of an application.

@@ -2,6 +2,7 @@ package dev.inlay.benchmarks.start;
 
 import dev.inlay.benchmarks.rig.MeasuredProcess;
 import dev.inlay.benchmarks.rig.Rig;
+import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
@@ -34,8 +35,8 @@ record Application(Path jar, List<String> options, Path home) {
     record Start(double millisToResponse, double millisToReadiness, double mebibytes) {}
 
     /** The executable jar of a module of {@code tests/startup-applications}. */
-    static Application built(Rig rig, String module) throws IOException {
-        Path target = rig.settings().repository().resolve("tests/startup-applications/" + module + "/target");
+    static Application built(Rig rig, Contender contender, String module) throws IOException {
+        Path target = rig.settings().buildOf(contender).resolve("tests/startup-applications/" + module + "/target");
         return new Application(target.resolve("application.jar"), List.of(), rig.newFolder(module));
     }
 

@@ -1,19 +1,16 @@
 package dev.inlay.benchmarks.start;
 
+import dev.inlay.benchmarks.rig.Attempt;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.start.Application.Start;
 import dev.inlay.benchmarks.table.Contender;
-import dev.inlay.benchmarks.table.Figure;
 import dev.inlay.benchmarks.table.Row;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /** Measures what the starters add to the start of the web application of {@code tests/startup-applications}. */
 public final class StartupBenchmark {
@@ -25,62 +22,71 @@ public final class StartupBenchmark {
 
     private StartupBenchmark() {}
 
-    private record Pair(String work, Application plain, Application withStarter, int rounds) {}
+    private record Lineup(String work, Map<Contender, Application> applications, int rounds) {}
 
     public static void run(Rig rig, Consumer<Row> rows) throws IOException {
         if (!rig.settings().includes(Contender.EMBEDDED)) {
             return;
         }
-        List<Pair> pairs = pairs(rig);
-        Map<Application, List<Start>> starts = new HashMap<>();
+        List<Lineup> lineups = lineups(rig, rows);
+        Starts<Application, Start> starts = new Starts<>(application -> application::start);
         for (int round = 0; round < rig.settings().rounds(); round++) {
-            for (Application application : applications(pairs, round)) {
-                starts.computeIfAbsent(application, first -> new ArrayList<>()).add(application.start());
-            }
+            applications(lineups, round).forEach(starts::measure);
         }
-        for (Pair pair : pairs) {
-            List<Start> plain = Objects.requireNonNull(starts.get(pair.plain()));
-            List<Start> withStarter = Objects.requireNonNull(starts.get(pair.withStarter()));
-            rows.accept(new Row(pair.work(), "ms", figures(plain, withStarter, Start::millisToResponse)));
-            if (pair.work().equals(SLIM)) {
-                rows.accept(new Row("", "ms until ready", figures(plain, withStarter, Start::millisToReadiness)));
-                rows.accept(new Row("", "MiB", figures(plain, withStarter, Start::mebibytes)));
+        for (Lineup lineup : lineups) {
+            Map<Contender, Application> applications = lineup.applications();
+            rows.accept(new Row(lineup.work(), "ms", starts.figures(applications, Start::millisToResponse)));
+            if (lineup.work().equals(SLIM)) {
+                rows.accept(new Row("", "ms until ready", starts.figures(applications, Start::millisToReadiness)));
+                rows.accept(new Row("", "MiB", starts.figures(applications, Start::mebibytes)));
             }
         }
     }
 
-    private static List<Pair> pairs(Rig rig) throws IOException {
-        Application plain = Application.built(rig, "plain");
-        Application slim = Application.built(rig, "slim");
+    private static List<Lineup> lineups(Rig rig, Consumer<Row> rows) throws IOException {
+        Application plain = Application.built(rig, Contender.RAW, "plain");
+        Map<Contender, Application> slim = built(rig, plain, "slim");
         int all = rig.settings().rounds();
         // A round takes half a minute, so the rows that are only for orientation get half of them.
         int half = (all + 1) / 2;
-        List<Pair> pairs = new ArrayList<>(List.of(
-                new Pair(SLIM, plain, slim, all),
-                new Pair(COMPLETE, plain, Application.built(rig, "complete"), half),
-                new Pair(BOOT_4, Application.built(rig, "plain-boot4"), Application.built(rig, "slim-boot4"), all)));
-        pairs.removeIf(pair -> !rig.settings().includes(pair.work()));
+        List<Lineup> lineups = new ArrayList<>(List.of(
+                new Lineup(SLIM, slim, all),
+                new Lineup(COMPLETE, built(rig, plain, "complete"), half),
+                new Lineup(
+                        BOOT_4, built(rig, Application.built(rig, Contender.RAW, "plain-boot4"), "slim-boot4"), all)));
+        lineups.removeIf(lineup -> !rig.settings().includes(lineup.work()));
         if (rig.settings().includes(EXTRACTED)) {
-            pairs.add(new Pair(EXTRACTED, plain.extracted(), slim.extracted(), half));
+            Attempt.of(EXTRACTED, () -> new Lineup(EXTRACTED, extracted(slim), half))
+                    .ifPresentOrElse(lineups::add, () -> rows.accept(Row.failed(EXTRACTED)));
         }
-        return pairs;
+        return lineups;
+    }
+
+    private static Map<Contender, Application> built(Rig rig, Application plain, String withStarter)
+            throws IOException {
+        Map<Contender, Application> applications = new EnumMap<>(Map.of(Contender.RAW, plain));
+        for (Contender contender : List.of(Contender.EMBEDDED, Contender.EMBEDDED_BEFORE)) {
+            if (rig.settings().includes(contender)) {
+                applications.put(contender, Application.built(rig, contender, withStarter));
+            }
+        }
+        return applications;
+    }
+
+    private static Map<Contender, Application> extracted(Map<Contender, Application> packaged) throws IOException {
+        Map<Contender, Application> extracted = new EnumMap<>(Contender.class);
+        for (Map.Entry<Contender, Application> application : packaged.entrySet()) {
+            extracted.put(application.getKey(), application.getValue().extracted());
+        }
+        return extracted;
     }
 
     /** Rows with the same plain application share its starts. */
-    private static List<Application> applications(List<Pair> pairs, int round) {
-        return pairs.stream()
-                .filter(pair -> round < pair.rounds())
-                .flatMap(pair -> Stream.of(pair.plain(), pair.withStarter()))
+    private static List<Application> applications(List<Lineup> lineups, int round) {
+        return lineups.stream()
+                .filter(lineup -> round < lineup.rounds())
+                .flatMap(lineup -> lineup.applications().values().stream())
                 .distinct()
                 .toList();
-    }
-
-    private static Map<Contender, Figure> figures(
-            List<Start> plain, List<Start> withStarter, ToDoubleFunction<Start> value) {
-        return Map.of(
-                Contender.RAW,
-                        Figure.of(plain.stream().map(value::applyAsDouble).toList()),
-                Contender.EMBEDDED,
-                        Figure.of(withStarter.stream().map(value::applyAsDouble).toList()));
     }
 }

@@ -17,7 +17,6 @@ import dev.inlay.benchmarks.table.Row;
 import dev.inlay.state.StateClient;
 import dev.inlay.testkit.daprd.Daprd;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -68,34 +67,36 @@ public final class StateBenchmark {
         Works works = Works.on(POSTGRES);
         if (rig.settings().includes(works.save(), works.get())) {
             Postgres postgres = rig.own(new Postgres());
-            start(rig, rows, POSTGRES, postgres.port(), Manifests.store(postgres))
-                    .measure(works.save(), works.get());
+            Comparison comparison = start(rig, rows, POSTGRES, postgres.port(), Manifests.store(postgres));
+            comparison.measureWithLatency(works.save());
+            comparison.measure(works.get());
         }
     }
 
-    private static Comparison start(Rig rig, Consumer<Row> rows, String server, int port, String manifest)
-            throws IOException {
+    private static Comparison start(Rig rig, Consumer<Row> rows, String server, int port, String manifest) {
         Comparison comparison = new Comparison(rig, rows);
-        comparison.add(Contender.RAW, () -> new Driver(rig, Raw.class, List.of(), server, Integer.toString(port)));
+        comparison.add(
+                Contender.RAW,
+                (its, contender) -> new Driver(its, Raw.class, List.of(), server, Integer.toString(port)));
         comparison.add(
                 Contender.EMBEDDED,
-                () -> new Driver(
-                        rig,
+                (its, contender) -> new Driver(
+                        its,
                         OnInlay.class,
                         List.of(),
                         server,
-                        rig.manifests(manifest).toString()));
-        for (Map.Entry<Contender, Path> program : rig.settings().sidecars().entrySet()) {
-            Daprd sidecar = rig.sidecar(
-                    program.getValue(),
-                    Daprd.withAppId(program.getKey().label()).resource(manifest));
-            GrpcApiClient grpc = rig.own(new GrpcApiClient(sidecar.grpcPort()));
+                        its.manifests(manifest).toString()));
+        comparison.addSidecars((its, contender) -> {
+            Daprd sidecar = its.sidecar(
+                    its.settings().program(contender),
+                    Daprd.withAppId(contender.label()).resource(manifest));
+            GrpcApiClient grpc = its.own(new GrpcApiClient(sidecar.grpcPort()));
             byte[] value = Payloads.order(Payloads.SMALL);
             Map<String, Operation> operations =
                     new HashMap<>(fill(server, new SidecarState(new HttpApiClient(sidecar.httpPort()))));
             operations.put(Works.on(server).saveByGrpc(), () -> grpc.save(Manifests.STORE, any(KEYS), value));
-            comparison.add(program.getKey(), () -> new SidecarEntrant(rig, operations, sidecar));
-        }
+            return new SidecarEntrant(its, operations, sidecar);
+        });
         return comparison;
     }
 

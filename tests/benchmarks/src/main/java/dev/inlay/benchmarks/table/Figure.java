@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
 public record Figure(
         List<Double> rounds,
         @Nullable Double atTenthOfSize,
-        @Nullable Duration warmUp) {
+        @Nullable WarmUp warmUp) {
+
+    /** The result of a contender that has failed. */
+    public static final Figure FAILED = of(List.of());
+
+    /** @param isFinished false if the limit ended it, so that the rate may still have been rising */
+    public record WarmUp(Duration length, boolean isFinished) {}
 
     public Figure {
         rounds = List.copyOf(rounds);
@@ -31,8 +37,15 @@ public record Figure(
         return new Figure(List.of(tenfold), usual, null);
     }
 
+    public boolean hasFailed() {
+        return rounds.isEmpty();
+    }
+
     /** Returns the median of the rounds. */
     public double median() {
+        if (hasFailed()) {
+            throw new IllegalStateException("the contender has failed; the log says why");
+        }
         double[] sorted =
                 rounds.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;

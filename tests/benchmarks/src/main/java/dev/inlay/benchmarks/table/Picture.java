@@ -54,8 +54,8 @@ final class Picture {
         double highest = figures.stream().mapToDouble(Picture::number).max().orElseThrow();
         StringBuilder panel = new StringBuilder("<text font-weight=\"bold\">" + work + ": per second</text>\n");
         int y = 12;
-        for (Contender contender : Contender.values()) {
-            String figure = figures.get(List.of(Contender.values()).indexOf(contender));
+        for (Contender contender : Table.USUAL) {
+            String figure = figures.get(Table.USUAL.indexOf(contender));
             long width = Math.round(LONGEST_BAR * number(figure) / highest);
             boolean isInlay = contender == Contender.EMBEDDED || contender == Contender.SIDECAR;
             panel.append(String.format(

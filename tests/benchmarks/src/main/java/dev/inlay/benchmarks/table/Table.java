@@ -10,35 +10,60 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats rows as Markdown. */
-public final class Table {
+/**
+ * Formats rows as Markdown.
+ *
+ * @param withPredecessor whether the columns of an earlier build follow the usual ones
+ */
+public record Table(boolean withPredecessor) {
 
-    /** The first two lines. */
-    public static final String HEADER = """
-            | work | unit | raw | embedded | daprd | sidecar | embedded ÷ raw | sidecar ÷ daprd | warm-up, s |
-            |---|---|--:|--:|--:|--:|---|---|---|""";
+    /** The contenders of the usual columns, in their order. */
+    static final List<Contender> USUAL = List.of(Contender.RAW, Contender.EMBEDDED, Contender.DAPRD, Contender.SIDECAR);
 
-    private Table() {}
+    private static final List<Contender> PREDECESSORS = List.of(Contender.EMBEDDED_BEFORE, Contender.SIDECAR_BEFORE);
 
-    /** Returns the line of a row. A ratio is bold where Inlay loses. */
-    public static String line(Row row) {
+    /** Returns the first two lines. */
+    public String header() {
+        String names =
+                "| work | unit | raw | embedded | daprd | sidecar | embedded ÷ raw | sidecar ÷ daprd | warm-up, s |";
+        String alignment = "|---|---|--:|--:|--:|--:|---|---|---|";
+        return withPredecessor
+                ? names
+                        + " embedded-before | sidecar-before | embedded ÷ before | sidecar ÷ before | warm-up before, s |\n"
+                        + alignment + "--:|--:|---|---|---|"
+                : names + "\n" + alignment;
+    }
+
+    /** Returns the line of a row. A ratio is bold where Inlay loses. A warm-up that did not finish has a {@code >} before it. */
+    public String line(Row row) {
         List<String> cells = new ArrayList<>(List.of(row.work(), row.unit()));
-        for (Contender contender : Contender.values()) {
-            cells.add(value(row.figures().get(contender)));
-        }
+        USUAL.forEach(contender -> cells.add(value(row.figures().get(contender))));
         cells.add(ratio(row, Contender.EMBEDDED, Contender.RAW));
         cells.add(ratio(row, Contender.SIDECAR, Contender.DAPRD));
-        cells.add(Stream.of(Contender.values())
+        cells.add(warmUps(row, USUAL));
+        if (withPredecessor) {
+            PREDECESSORS.forEach(before -> cells.add(value(row.figures().get(before))));
+            PREDECESSORS.forEach(before -> cells.add(ratio(row, before.current(), before)));
+            cells.add(warmUps(row, PREDECESSORS));
+        }
+        return "| " + String.join(" | ", cells) + " |";
+    }
+
+    private static String warmUps(Row row, List<Contender> contenders) {
+        return contenders.stream()
                 .flatMap(contender -> Stream.ofNullable(row.figures().get(contender)))
                 .flatMap(figure -> Stream.ofNullable(figure.warmUp()))
-                .map(warmUp -> Long.toString(warmUp.toSeconds()))
-                .collect(Collectors.joining(", ")));
-        return "| " + String.join(" | ", cells) + " |";
+                .map(warmUp ->
+                        (warmUp.isFinished() ? "" : ">") + warmUp.length().toSeconds())
+                .collect(Collectors.joining(", "));
     }
 
     private static String value(@Nullable Figure figure) {
         if (figure == null) {
             return "";
+        }
+        if (figure.hasFailed()) {
+            return Row.NOT_MEASURED;
         }
         Double smaller = figure.atTenthOfSize();
         return (smaller == null ? "" : number(smaller) + " → ") + number(figure.median());
@@ -47,7 +72,11 @@ public final class Table {
     private static String ratio(Row row, Contender inlay, Contender baseline) {
         Figure dividend = row.figures().get(inlay);
         Figure divisor = row.figures().get(baseline);
-        if (dividend == null || divisor == null || divisor.median() <= 0) {
+        if (dividend == null
+                || divisor == null
+                || dividend.hasFailed()
+                || divisor.hasFailed()
+                || divisor.median() <= 0) {
             return "";
         }
         Figure ratios = dividend.dividedBy(divisor);

@@ -21,10 +21,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 class StarterApplication {
 
     static Driver start(Rig rig, Postgres postgres) throws IOException {
-        List<String> properties = List.of(
-                "--inlay.cluster.store=postgresql",
-                "--spring.datasource.url=" + postgres.newDatabase("inlay"),
-                "--spring.datasource.username=" + Postgres.USER);
+        List<String> properties = SpringApplications.newCluster(postgres);
         return new Driver(
                 rig, StarterApplication.class, List.of(), SpringApplications.arguments("classes", null, properties));
     }

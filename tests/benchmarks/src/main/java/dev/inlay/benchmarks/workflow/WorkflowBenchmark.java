@@ -1,8 +1,7 @@
 package dev.inlay.benchmarks.workflow;
 
 import dev.inlay.benchmarks.load.Comparison;
-import dev.inlay.benchmarks.load.Entrant;
-import dev.inlay.benchmarks.load.Load;
+import dev.inlay.benchmarks.load.FullyCharged;
 import dev.inlay.benchmarks.load.Pace;
 import dev.inlay.benchmarks.rig.Manifests;
 import dev.inlay.benchmarks.rig.MeasuredProcess;
@@ -13,13 +12,9 @@ import dev.inlay.benchmarks.state.StateBenchmark;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares engines by workflows of five activities in sequence. The contenders of a row share one server. */
 public final class WorkflowBenchmark {
@@ -52,50 +47,34 @@ public final class WorkflowBenchmark {
             return;
         }
         Postgres postgres = rig.own(Postgres.withFsync());
-        MeasuredProcess server = postgres.processes();
+        List<MeasuredProcess> server = List.of(postgres.processes());
         Comparison comparison = new Comparison(rig, rows, LONG_ROUNDS);
-        comparison.add(Contender.RAW, () -> new WithServer(DbosApplication.start(rig, postgres), server));
-        comparison.add(Contender.EMBEDDED, () -> new WithServer(StarterApplication.start(rig, postgres), server));
-        Path daprd = rig.settings().daprd();
-        if (daprd != null) {
-            comparison.add(
-                    Contender.DAPRD,
-                    () -> new WithServer(WorkflowDeployment.start(rig, daprd, Manifests.store(postgres), 1), server));
-        }
+        comparison.add(
+                Contender.RAW, (its, contender) -> new FullyCharged(DbosApplication.start(its, postgres), server));
+        comparison.add(
+                Contender.EMBEDDED,
+                (its, contender) -> new FullyCharged(StarterApplication.start(its, postgres), server));
+        comparison.add(
+                Contender.DAPRD,
+                (its, contender) -> new FullyCharged(
+                        WorkflowDeployment.start(its, its.settings().program(contender), Manifests.store(postgres), 1),
+                        server));
         comparison.measure(CLASSES);
-    }
-
-    /** Is charged with all of its processes, and with what the server does during its turn. */
-    private record WithServer(Entrant entrant, MeasuredProcess server) implements Entrant {
-
-        @Override
-        public @Nullable Load load(String work) {
-            return entrant.load(work);
-        }
-
-        @Override
-        public List<MeasuredProcess> processes() {
-            return entrant.processes();
-        }
-
-        @Override
-        public List<MeasuredProcess> charged() {
-            return Stream.concat(processes().stream(), Stream.of(server)).toList();
-        }
     }
 
     private static String work(String server) {
         return "workflow of five activities, " + server;
     }
 
-    private static void run(Rig rig, Consumer<Row> rows, String server, String store) throws IOException {
+    private static void run(Rig rig, Consumer<Row> rows, String server, String store) {
         Comparison comparison = new Comparison(rig, rows, PACE);
-        for (Map.Entry<Contender, Path> program : rig.settings().sidecars().entrySet()) {
-            comparison.add(program.getKey(), () -> WorkflowDeployment.start(rig, program.getValue(), store));
-        }
-        comparison.addSidecarMode(
+        comparison.addSidecars(
+                (its, contender) -> WorkflowDeployment.start(its, its.settings().program(contender), store));
+        comparison.add(
+                Contender.SIDECAR,
                 WorkflowDeployment.FAST_MODE,
-                () -> WorkflowDeployment.startFast(rig, rig.settings().sidecar(), store));
+                (its, contender) ->
+                        WorkflowDeployment.startFast(its, its.settings().program(contender), store));
         comparison.measure(work(server));
     }
 }

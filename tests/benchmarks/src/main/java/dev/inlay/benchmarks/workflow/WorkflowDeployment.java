@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A sidecar with the placement service and the scheduler of its own project, and an application with the SDK's worker. Both schedulers
@@ -32,6 +33,8 @@ public final class WorkflowDeployment implements Entrant {
 
     /** A workflow mostly waits for round trips and for the scheduler's disk, so the usual callers leave the cores partly idle. */
     private static final int TIMES_THE_CALLERS = 4;
+
+    private static final AtomicInteger APPLICATIONS = new AtomicInteger();
 
     private final Rig rig;
     private final Daprd sidecar;
@@ -71,18 +74,18 @@ public final class WorkflowDeployment implements Entrant {
 
     /** The same with another multiple of the usual number of callers. */
     static WorkflowDeployment start(Rig rig, Path program, String store, int timesTheCallers) throws IOException {
-        return new WorkflowDeployment(
-                rig, program, store, Daprd.withAppId(isDaprd(rig, program) ? "flows-1" : "flows-2"), timesTheCallers);
+        return new WorkflowDeployment(rig, program, store, newApplication(), timesTheCallers);
     }
 
     /** Starts Inlay's sidecar without Dapr's reminders. */
     public static WorkflowDeployment startFast(Rig rig, Path program, String store) throws IOException {
         return new WorkflowDeployment(
-                rig,
-                program,
-                store,
-                Daprd.withAppId("flows-3").flag("--workflows-dapr-reminders=false"),
-                TIMES_THE_CALLERS);
+                rig, program, store, newApplication().flag("--workflows-dapr-reminders=false"), TIMES_THE_CALLERS);
+    }
+
+    /** The contenders share a store. */
+    private static Daprd.Builder newApplication() {
+        return Daprd.withAppId("flows-" + APPLICATIONS.incrementAndGet());
     }
 
     private static boolean isDaprd(Rig rig, Path program) {

@@ -14,14 +14,12 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.component.ComponentStatus;
-import dev.inlay.component.ManifestFields;
 import dev.inlay.component.Resource;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.component.UsableManifests;
 import dev.inlay.component.reload.HotReload;
 import dev.inlay.health.Readiness;
-import dev.inlay.internal.http.AppMiddleware;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
 import dev.inlay.middleware.Pipelines;
@@ -44,7 +42,6 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -339,15 +336,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public <T> T client(Class<T> type) {
-        return type == AppMiddleware.class ? type.cast(appMiddleware()) : blocks.client(type);
-    }
-
-    private AppMiddleware appMiddleware() {
-        // The plan has checked the fields, so there are no faults.
-        ManifestFields spec = plan.manifests().configuration().fields(new ArrayList<>());
-        return new AppMiddleware(spec.child("appHttpPipeline").items("handlers").stream()
-                .map(handler -> handler.requiredText("name", "ratelimit"))
-                .toList());
+        return blocks.client(type);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.inlay.error.ActorError;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
@@ -33,9 +34,6 @@ import reactor.core.publisher.SignalType;
 
 /** Calls, state, reminders and timers of actors. Checks each request, and passes it to the part that executes it. */
 final class Actors implements RawActorClient {
-
-    /** Types of workflows, which only the runtime itself may use. */
-    private static final String RESERVED = "dapr.internal.";
 
     private final AppIdentity self;
     private final Placement placement;
@@ -68,7 +66,7 @@ final class Actors implements RawActorClient {
     /** Makes a call if the runtime has actors and the request is valid. */
     private <T> Mono<T> checked(ActorKey actor, Supplier<Mono<T>> call) {
         return Mono.defer(() -> {
-            if (actor.type().startsWith(RESERVED)) {
+            if (InternalActorTypes.contains(actor.type())) {
                 return Mono.error(InlayException.of(ActorError.TYPE_RESERVED, actor.type()));
             }
             if (placement == DisabledPlacement.INSTANCE) {

@@ -3,6 +3,7 @@ package dev.inlay.actor;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.message.RandomIds;
 import dev.inlay.telemetry.ActorListener;
 import dev.inlay.time.TimeSource;
@@ -74,7 +75,7 @@ final class RunningTurns {
     /** The activity of a workflow may take as long as it likes, and no call waits for it. */
     private static boolean canBeStuck(Turn turn) {
         String type = turn.actor().key().type();
-        return !(type.startsWith("dapr.internal.") && type.endsWith(".activity"));
+        return !(InternalActorTypes.contains(type) && type.endsWith(".activity"));
     }
 
     /** The application has finished a turn, or was interrupted. */

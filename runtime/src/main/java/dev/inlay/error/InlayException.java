@@ -1,5 +1,6 @@
 package dev.inlay.error;
 
+import dev.inlay.error.internal.Rewording;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public class InlayException extends RuntimeException implements Cloneable {
+
+    static {
+        Rewording.register(InlayException::reworded);
+    }
 
     private final ErrorCode code;
     private final int httpStatus;
@@ -106,15 +111,7 @@ public class InlayException extends RuntimeException implements Cloneable {
         return new InlayException(code, code.text(arguments), null);
     }
 
-    /**
-     * Returns a copy with other messages. The copy has the same class, code, statuses, cause and stack trace, so the same {@code catch}
-     * clauses handle it. This exception does not change, because several callers may share it.
-     *
-     * @param message what {@link #getMessage()} of the copy returns
-     * @param wireMessage what {@link #wireMessage()} of the copy returns
-     * @return the copy
-     */
-    public final InlayException reworded(String message, String wireMessage) {
+    private InlayException reworded(String message, String wireMessage) {
         try {
             InlayException copy = (InlayException) super.clone();
             copy.rewordedMessage = message;

@@ -7,6 +7,7 @@ import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceValueResolver;
+import dev.inlay.internal.http.AppMiddleware;
 import java.util.List;
 import java.util.Set;
 import reactor.core.publisher.Mono;
@@ -48,15 +49,21 @@ public final class InvokeBlock implements BuildingBlock<List<HttpEndpointManifes
                 context.telemetry(),
                 context.json(),
                 context.maxBodySize());
-        return new Instance(endpoints, context.values(), client, own);
+        AppMiddleware middleware = context.appPipeline() instanceof AppMiddleware configured ? configured : List::of;
+        return new Instance(endpoints, context.values(), client, own, middleware);
     }
 
-    private record Instance(HttpEndpoints endpoints, ResourceValueResolver values, InvokeClient client, OwnCalls own)
+    private record Instance(
+            HttpEndpoints endpoints,
+            ResourceValueResolver values,
+            InvokeClient client,
+            OwnCalls own,
+            AppMiddleware middleware)
             implements BlockInstance<List<HttpEndpointManifest>> {
 
         @Override
         public List<Object> clients() {
-            return List.of(client, endpoints);
+            return List.of(client, endpoints, middleware);
         }
 
         @Override

@@ -2,8 +2,8 @@ package dev.inlay.metrics;
 
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.telemetry.internal.FailureListener;
+import dev.inlay.telemetry.internal.InternalTelemetry;
 import dev.inlay.telemetry.internal.WorkflowListener;
-import dev.inlay.telemetry.internal.WorkflowTelemetry;
 import io.micrometer.tracing.propagation.Propagator;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The metrics of actors. Dapr defines some more, of reminders and of its connection to placement, but does not record them.
  * Thread-safe.
  */
-final class ActorMeters implements WorkflowTelemetry {
+final class ActorMeters implements InternalTelemetry {
 
     private static final String TYPE = "actor_type";
     private static final String SUCCESS = "success";
@@ -57,7 +57,7 @@ final class ActorMeters implements WorkflowTelemetry {
     public synchronized WorkflowListener workflowListener() {
         if (workflows == null) {
             workflows = new WorkflowMeters(
-                    meters, namespace, WorkflowTelemetry.of(tracing).workflowListener());
+                    meters, namespace, InternalTelemetry.of(tracing).workflowListener());
         }
         return workflows;
     }
@@ -69,7 +69,7 @@ final class ActorMeters implements WorkflowTelemetry {
 
     @Override
     public Propagator propagator() {
-        return WorkflowTelemetry.of(tracing).propagator();
+        return InternalTelemetry.of(tracing).propagator();
     }
 
     @Override

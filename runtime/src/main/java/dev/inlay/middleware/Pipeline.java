@@ -1,6 +1,7 @@
 package dev.inlay.middleware;
 
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.internal.http.AppMiddleware;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageFilter;
@@ -15,7 +16,7 @@ import reactor.core.publisher.Mono;
  * Runs the handlers whose components are loaded, in order. Components are looked up at every request, so changes take
  * effect with the next request.
  */
-final class Pipeline implements MessageFilter {
+final class Pipeline implements MessageFilter, AppMiddleware {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pipelines.class);
 
@@ -36,6 +37,11 @@ final class Pipeline implements MessageFilter {
     @Override
     public Mono<InvokeResponse> filter(InvokeRequest request, Function<InvokeRequest, Mono<InvokeResponse>> next) {
         return Mono.defer(() -> MessageFilter.chain(resolve().filters(), next).apply(request));
+    }
+
+    @Override
+    public List<String> names() {
+        return handlers.stream().map(PipelineHandler::name).toList();
     }
 
     private Resolved resolve() {

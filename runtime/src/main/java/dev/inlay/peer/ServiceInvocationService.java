@@ -5,6 +5,7 @@ import com.google.protobuf.Empty;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -110,7 +111,8 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
         SpiffeId identity = AccessControlInterceptor.caller();
         InvokeRequest request = application.authenticated(identity, envelope, MessageBody.of(data.toByteArray()));
         // The access policies of workflows must not believe what a caller says about itself.
-        return identity == null && envelope.getActor().getActorType().startsWith(RuntimeActorCalls.TYPE_PREFIX)
+        return identity == null
+                        && InternalActorTypes.contains(envelope.getActor().getActorType())
                 ? request.withHeaders(CallerHeaders.removeFrom(request.headers()))
                 : request;
     }

@@ -2,10 +2,10 @@ package dev.inlay.peer;
 
 import com.google.protobuf.ByteString;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
-import dev.inlay.peer.internal.RuntimeActorCalls;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.InternalInvokeResponse;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
@@ -53,7 +53,7 @@ final class UnaryCall extends ClientCall.Listener<InternalInvokeResponse> {
                     channel.newCall(method, CallOptions.DEFAULT);
             sink.onCancel(() -> call.cancel("the caller cancelled the call", null));
             // The actor of an activity in daprd replies with an empty message.
-            boolean mayBeEmpty = request.getActor().getActorType().startsWith(RuntimeActorCalls.TYPE_PREFIX);
+            boolean mayBeEmpty = InternalActorTypes.contains(request.getActor().getActorType());
             call.start(new UnaryCall(json, mayBeEmpty, sink), new Metadata());
             call.request(2);
             call.sendMessage(request);

@@ -8,6 +8,7 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.telemetry.Telemetry;
 import java.util.HashMap;
@@ -31,9 +32,6 @@ public final class ActorStateAccess {
 
     /** The name of an actor's fence among its values. Dapr's own runtime does not know it. */
     public static final String FENCE = "inlay.activation";
-
-    /** What the types of Inlay's and Dapr's own keys begin with, such as those of jobs. */
-    private static final String RESERVED_TYPE = "dapr.internal.";
 
     private final ComponentSettings<Optional<ValueCipher>> ciphers =
             new ComponentSettings<>(context -> Optional.ofNullable(ValueCipher.of(context)));
@@ -102,7 +100,7 @@ public final class ActorStateAccess {
         String prefix = appId + KeyPrefix.SEPARATOR;
         return key.startsWith(prefix)
                 && key.indexOf(KeyPrefix.SEPARATOR, prefix.length()) >= 0
-                && !key.startsWith(RESERVED_TYPE, prefix.length())
+                && !key.startsWith(InternalActorTypes.PREFIX, prefix.length())
                 && !isFence(key);
     }
 

@@ -3,6 +3,7 @@ package dev.inlay.state;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.StateError;
+import dev.inlay.error.internal.Rewording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -64,7 +65,7 @@ public final class BulkStateException extends StateStoreException {
     InlayException mapFailures(BiFunction<String, Throwable, Throwable> mapper) {
         Map<String, Throwable> mapped = new LinkedHashMap<>(failures);
         mapped.replaceAll(mapper);
-        return new BulkStateException(code(), mapped).reworded(describe(mapped), wireMessage());
+        return Rewording.copy(new BulkStateException(code(), mapped), describe(mapped), wireMessage());
     }
 
     /** Executes every operation, those of one key in their order, and then fails if some have failed. */

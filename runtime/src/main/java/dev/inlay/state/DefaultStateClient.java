@@ -73,7 +73,7 @@ final class DefaultStateClient implements StateClient {
         return Mono.fromSupplier(() -> toStoreGets(keys))
                 .flatMap(reads -> raw.getAll(reads, BULK_PARALLELISM))
                 .flatMapMany(results -> entriesThenFailures(results, type))
-                .onErrorMap(error -> ofKeys("read", storeSubject(), error));
+                .onErrorMap(error -> ofKeys("read", error));
     }
 
     private static List<StoreGet> toStoreGets(Collection<String> keys) {
@@ -122,7 +122,7 @@ final class DefaultStateClient implements StateClient {
                     values.forEach((key, value) -> writes.add(toStoreSet(key, value, StateOptions.DEFAULT)));
                     return raw.setAll(writes);
                 })
-                .onErrorMap(error -> ofKeys("save", "key " + values.size() + " keys", error));
+                .onErrorMap(error -> ofKeys("save", error));
     }
 
     @Override
@@ -134,7 +134,7 @@ final class DefaultStateClient implements StateClient {
     public Mono<Void> deleteAll(Collection<String> keys) {
         return Mono.defer(
                         () -> raw.deleteAll(keys.stream().map(StoreDelete::new).toList()))
-                .onErrorMap(error -> ofKeys("delete", storeSubject(), error));
+                .onErrorMap(error -> ofKeys("delete", error));
     }
 
     @Override
@@ -174,9 +174,9 @@ final class DefaultStateClient implements StateClient {
         return explain(attempt, verb.equals("save") ? "key " + key : storeSubject(), error);
     }
 
-    private Throwable ofKeys(String verb, String subject, Throwable error) {
+    private Throwable ofKeys(String verb, Throwable error) {
         if (!(error instanceof BulkStateException bulk)) {
-            return explain(verb + " several keys " + preposition(verb), subject, error);
+            return explain(verb + " several keys " + preposition(verb), storeSubject(), error);
         }
         return bulk.mapFailures((key, failure) -> ofKey(verb, key, failure));
     }

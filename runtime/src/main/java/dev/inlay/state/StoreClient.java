@@ -34,6 +34,9 @@ import reactor.core.publisher.Mono;
  */
 final class StoreClient implements RawStateClient {
 
+    /** The subject of a bulk save that fails as a whole. */
+    private static final String NO_KEY = "";
+
     private static final ComponentClient.Rules<StateStore> RULES = new ComponentClient.Rules<>(
             StateStore.class,
             StateBlock.OBSERVATION,
@@ -193,7 +196,7 @@ final class StoreClient implements RawStateClient {
 
     @Override
     public Mono<Void> setAll(List<StoreSet> writes) {
-        return bulk(new Request("bulk_set", keys(writes), StateError.SAVE, this::writeFailed), writes);
+        return bulk(new Request("bulk_set", NO_KEY, StateError.SAVE, this::writeFailed), writes);
     }
 
     @Override
@@ -332,7 +335,7 @@ final class StoreClient implements RawStateClient {
     }
 
     private String writeFailed(String key, String reason) {
-        return StateError.SAVE.text(name, withSubject("key " + key, reason));
+        return StateError.SAVE.text(name, key.equals(NO_KEY) ? reason : withSubject("key " + key, reason));
     }
 
     private String deleteFailed(String key, String reason) {

@@ -1,11 +1,12 @@
 package dev.inlay.telemetry;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.telemetry.internal.WorkflowTelemetry;
+import dev.inlay.telemetry.internal.InternalTelemetry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
@@ -72,9 +73,12 @@ public final class ObservedTelemetry implements Telemetry {
 
     /** As {@link #of(ObservationRegistry, Propagator)}, and registers the counters and gauges that are no observations. */
     public static Telemetry of(ObservationRegistry registry, Propagator propagator, MeterRegistry meters) {
-        Propagator used = registry.isNoop() ? Propagator.NOOP : propagator;
-        return new ObservedTelemetry(registry, used, new RegistryMeters(meters, used));
+        return registry.isNoop()
+                ? new OnlyMeters(new RegistryMeters(meters, Propagator.NOOP))
+                : new ObservedTelemetry(registry, propagator, new RegistryMeters(meters, propagator));
     }
+
+    private record OnlyMeters(ActorListener actorListener) implements Telemetry {}
 
     @Override
     public <T> Mono<T> observeComponent(
@@ -187,7 +191,7 @@ public final class ObservedTelemetry implements Telemetry {
 
     /** Workflows have spans of their own. Those of their actors would bury them, and begin a trace for each step. */
     static boolean isOfWorkflows(String actorType) {
-        return actorType.startsWith("dapr.internal.");
+        return InternalActorTypes.contains(actorType);
     }
 
     @Override
@@ -195,7 +199,7 @@ public final class ObservedTelemetry implements Telemetry {
         return listener;
     }
 
-    private record WorkflowTracing(Propagator propagator) implements WorkflowTelemetry {}
+    private record WorkflowTracing(Propagator propagator) implements InternalTelemetry {}
 
     @Override
     public Mono<InvokeResponse> observeHttpApi(

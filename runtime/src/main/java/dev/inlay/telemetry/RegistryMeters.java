@@ -1,15 +1,15 @@
 package dev.inlay.telemetry;
 
 import dev.inlay.telemetry.internal.FailureListener;
+import dev.inlay.telemetry.internal.InternalTelemetry;
 import dev.inlay.telemetry.internal.WorkflowListener;
-import dev.inlay.telemetry.internal.WorkflowTelemetry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.tracing.propagation.Propagator;
 import org.jspecify.annotations.Nullable;
 
 /** The counters and gauges in the application's registry, for what no observation shows. Thread-safe. */
-final class RegistryMeters implements WorkflowTelemetry, FailureListener {
+final class RegistryMeters implements InternalTelemetry, FailureListener {
 
     private final MeterRegistry registry;
     private final Propagator propagator;
@@ -30,7 +30,7 @@ final class RegistryMeters implements WorkflowTelemetry, FailureListener {
 
     /** With the limit that the keys of observations have. */
     static LabelValues names() {
-        return new LabelValues(200, "OTHER");
+        return new LabelValues(InvokeNames.MAX_APPS, "OTHER");
     }
 
     private static Counter failedTriggers(MeterRegistry registry, String kind) {

@@ -128,11 +128,14 @@ class AppPortTests {
                 .awaitListening()
                 .subscribe(null, null, () -> found.set(true));
         try {
-            // A retry is scheduled when the handshake has failed, on another thread, so the clock must keep moving.
-            await().atMost(LIMIT).until(() -> {
+            for (int attempt = 1; attempt <= 3; attempt++) {
+                // An attempt schedules its timeout, and when it has failed, the retry. The clock waits for that, so
+                // only the handshake can have failed it.
+                int tasks = 2 * attempt;
+                await().atMost(LIMIT).until(() -> clock.getScheduledTaskCount() >= tasks);
                 clock.advanceTimeBy(Duration.ofMillis(100));
-                return connections.get() >= 3;
-            });
+            }
+            assertThat(connections).hasValueGreaterThanOrEqualTo(3);
             assertThat(found).isFalse();
         } finally {
             waiting.dispose();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.inlay.access.AccessControl;
 import dev.inlay.app.AppChannel;
 import dev.inlay.error.InlayException;
+import dev.inlay.error.internal.Rewording;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -181,7 +182,7 @@ class InvocationFailureTests {
     private InlayException failure(String appId, String verb, String method) {
         InlayException failure = catchThrowableOfType(InlayException.class, () -> exchange(appId, verb, method));
         assertThat(failure).isNotNull();
-        return failure.reworded(failure.wireMessage(), failure.wireMessage());
+        return Rewording.copy(failure, failure.wireMessage(), failure.wireMessage());
     }
 
     private String text(String appId, String verb, String method) {

@@ -84,7 +84,9 @@ class PubsubBlockTests extends PubsubFixture {
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> publish("payments", 1, PublishOptions.DEFAULT))
                 .satisfies(error -> assertThat(error.code()).isEqualTo(PubsubError.FORBIDDEN))
-                .withMessageContaining("this application may not use the topic (cure: check publishingScopes");
+                .withMessage(
+                        "could not publish to the topic 'payments' of 'pubsub': this application may not use the topic"
+                                + " (cure: check publishingScopes, allowedTopics and protectedTopics of the component)");
         assertThat(topics()).containsExactly("orders");
     }
 
@@ -96,7 +98,9 @@ class PubsubBlockTests extends PubsubFixture {
                         .client(PublishClient.class)
                         .publish("pubsbu", "orders", 1)
                         .block(LIMIT))
-                .withMessageContaining("there is no such component as 'pubsbu'");
+                .withMessage(
+                        "could not publish to the topic 'orders' of 'pubsbu': there is no such component as 'pubsbu'"
+                                + " (did you mean pubsub?) (there are: pubsub)");
     }
 
     @Test

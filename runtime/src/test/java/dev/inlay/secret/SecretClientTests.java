@@ -85,11 +85,14 @@ class SecretClientTests {
 
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> client().get("nope", "x").block(LIMIT))
-                .withMessageContaining("there is no such component as 'nope'")
+                .withMessage(
+                        "could not read the secret 'x' from the secret store 'nope': there is no such component as 'nope' (there are: vault)")
                 .satisfies(error -> assertThat(error.httpStatus()).isEqualTo(401));
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> withoutStores.getAll("nope").block(LIMIT))
-                .withMessageContaining("nor any other of this kind")
+                .withMessage(
+                        "could not read the secrets of the secret store 'nope': there is no such component as 'nope',"
+                                + " nor any other of this kind (cure: describe one in a manifest or in properties)")
                 .satisfies(error -> assertThat(error.httpStatus()).isEqualTo(500));
     }
 
@@ -101,8 +104,8 @@ class SecretClientTests {
 
         assertThatExceptionOfType(InlayException.class)
                 .isThrownBy(() -> client.get("vault", "hidden").block(LIMIT))
-                .withMessageStartingWith(
-                        "could not read the secret 'hidden' from the secret store 'vault': access denied by policy (cure: ")
+                .withMessage("could not read the secret 'hidden' from the secret store 'vault': access denied by policy"
+                        + " (cure: allow the secret in spec.secrets.scopes of the Configuration)")
                 .satisfies(error -> assertThat(error.httpStatus()).isEqualTo(403));
         assertThat(vault.requests).isEmpty();
         assertThat(client.getAll("vault").block(LIMIT)).containsOnlyKeys("open");

@@ -47,7 +47,9 @@ class BlockingStateClientTests {
                 .hasRootCauseInstanceOf(IOException.class);
         assertThatThrownBy(() -> client.store("other").get("k", Integer.class))
                 .isInstanceOf(StateStoreException.class)
-                .hasMessageContaining("there is no such component as 'other'");
+                .hasMessage(
+                        "could not read the key 'k' from the state store 'other': there is no such component as 'other'"
+                                + " (there are: statestore)");
     }
 
     @Test

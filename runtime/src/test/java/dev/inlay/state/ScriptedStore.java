@@ -19,6 +19,7 @@ final class ScriptedStore implements StateStore {
     final Map<String, Throwable> badKeys = new HashMap<>();
     Set<StateFeature> features = Set.of(StateFeature.ETAG, StateFeature.TRANSACTIONAL, StateFeature.QUERY_API);
     int maxTransactionSize = Integer.MAX_VALUE;
+    Throwable bulkFailure;
 
     /** Makes the next requests fail, one for each failure. */
     void next(Throwable... failures) {
@@ -74,6 +75,11 @@ final class ScriptedStore implements StateStore {
     @Override
     public Mono<Void> delete(StoreDelete request) {
         return scripted(request).then(Mono.fromRunnable(() -> values.remove(request.key())));
+    }
+
+    @Override
+    public Mono<Void> bulk(List<StoreOperation> operations) {
+        return bulkFailure == null ? StateStore.super.bulk(operations) : Mono.error(bulkFailure);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.inlay.error.ComponentError;
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.StateError;
+import dev.inlay.error.internal.Rewording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -200,6 +201,15 @@ class StateClientErrorTests {
     }
 
     @Test
+    void a_bulk_save_that_fails_as_a_whole_names_no_key() {
+        store.bulkFailure = new IllegalStateException("read-only");
+
+        StateStoreException failure = failureOf(client.saveAll(Map.of("a", 1, "b", 2)));
+
+        assertThat(failure).hasMessage("failed saving state in state store statestore: read-only");
+    }
+
+    @Test
     void unsupported_features_have_their_own_error_codes() {
         store.maxTransactionSize = 1;
         List<StateOperation> two = List.of(StateOperation.delete("a"), StateOperation.delete("b"));
@@ -231,6 +241,6 @@ class StateClientErrorTests {
         StateStoreException failure =
                 catchThrowableOfType(StateStoreException.class, () -> call.block(StateFixture.LIMIT));
         String text = Objects.requireNonNull(failure, "the call has succeeded").wireMessage();
-        return (StateStoreException) failure.reworded(text, text);
+        return (StateStoreException) Rewording.copy(failure, text, text);
     }
 }

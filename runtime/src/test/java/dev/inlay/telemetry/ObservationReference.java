@@ -20,7 +20,7 @@ final class ObservationReference {
 
             | meter | type | tags | what is measured |
             |---|---|---|---|
-            | `inlay.workflow.ended` | counter | `workflow.name`, `status` | Workflows that have ended. The status is `completed`, `failed` or `terminated`. |
+            | `inlay.workflow.ended` | counter | `status`, `workflow.name` | Workflows that have ended. The status is `completed`, `failed` or `terminated`. |
             | `inlay.workflow.stuck` | gauge | `reason` | [Workflows that cannot go on](workflow-telemetry.md#stuck-workflows). |
             | `inlay.actor.stuck` | gauge | `actor.type` | Actors whose method, reminder or timer has been running for more than 30 seconds. |
             | `inlay.triggers.failed` | counter | `kind` | [Triggers that have used up their attempts](../jobs.md#failed-triggers). The kind is `job` or `reminder`. Both series exist from the start. |

@@ -6,8 +6,8 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.metrics.DaprMetrics;
 import dev.inlay.metrics.MetricSettings;
 import dev.inlay.telemetry.internal.FailureListener;
+import dev.inlay.telemetry.internal.InternalTelemetry;
 import dev.inlay.telemetry.internal.WorkflowListener;
-import dev.inlay.telemetry.internal.WorkflowTelemetry;
 import dev.inlay.time.TimeSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -49,7 +49,7 @@ class RegistryMetersTests {
 
     @Test
     void namesThatCallersChooseAreLimited() {
-        WorkflowListener workflows = WorkflowTelemetry.of(telemetry).workflowListener();
+        WorkflowListener workflows = InternalTelemetry.of(telemetry).workflowListener();
 
         for (int n = 0; n < 250; n++) {
             workflows.workflowEnded("order-" + n, WorkflowListener.FAILED, Duration.ZERO);

@@ -2,6 +2,7 @@ package dev.inlay.controlplane.scheduler;
 
 import dev.inlay.controlplane.identity.CallerIdentity;
 import dev.inlay.identity.SpiffeId;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.protocol.internal.scheduler.JobMetadata;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import io.grpc.Status;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Must be used on the thread that starts a call. Thread-safe.
  */
 final class AppAuthorization {
-
-    private static final String INTERNAL_TYPES = "dapr.internal.";
 
     private final boolean hasTls;
     private final Runnable rejected;
@@ -37,11 +36,11 @@ final class AppAuthorization {
     /** @throws StatusRuntimeException if the caller must not receive these jobs */
     void check(WatchJobsRequestInitial request) {
         check(request.getNamespace(), request.getAppId());
-        String own = INTERNAL_TYPES + request.getNamespace() + "." + request.getAppId() + ".";
+        String own = InternalActorTypes.PREFIX + request.getNamespace() + "." + request.getAppId() + ".";
         Stream<String> limited = request.getConcurrencyLimitsList().stream()
                 .map(limit -> limit.getActor().getType());
         Stream.concat(request.getActorTypesList().stream(), limited)
-                .filter(type -> hasTls && type.startsWith(INTERNAL_TYPES) && !type.startsWith(own))
+                .filter(type -> hasTls && InternalActorTypes.contains(type) && !type.startsWith(own))
                 .findFirst()
                 .ifPresent(foreign -> {
                     throw reject(Status.PERMISSION_DENIED.withDescription(

@@ -8,6 +8,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.error.internal.Rewording;
 import dev.inlay.internal.failure.CallerErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -40,7 +41,7 @@ record Failures(JsonCodec codec) {
         }
         ActorMethodException failed =
                 of(actor, method, response.group(1).getBytes(StandardCharsets.UTF_8), causeOf(known));
-        return failed.reworded(ErrorMessages.of(failed), known.wireMessage());
+        return Rewording.copy(failed, ErrorMessages.of(failed), known.wireMessage());
     }
 
     /** The actor's own exception if the actor is in this process, and otherwise the failure of the call to its instance. */

@@ -13,6 +13,7 @@ import dev.inlay.error.LockError;
 import dev.inlay.error.PubsubError;
 import dev.inlay.error.SecretError;
 import dev.inlay.error.StateError;
+import dev.inlay.error.internal.Rewording;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -151,7 +152,7 @@ public final class CallerErrors {
      * One of Dapr's phrases at the beginning of a text.
      *
      * @param plain replaces the phrase
-     * @param service what to check if the failure is an outage
+     * @param service what to check if the failure shows that it is unreachable
      */
     private record Phrase(
             Pattern pattern,
@@ -218,7 +219,7 @@ public final class CallerErrors {
         String plain = QUERY_OF_URL
                 .matcher(withoutEnding(reason.text(), " (" + subject + ")"))
                 .replaceAll("$1");
-        return failure.reworded("could not " + attempt + ": " + plain + cure(failure, reason), text);
+        return Rewording.copy(failure, "could not " + attempt + ": " + plain + cure(failure, reason), text);
     }
 
     /** A text without Dapr's phrases, for a caller that words the rest of the sentence itself. */
@@ -255,12 +256,13 @@ public final class CallerErrors {
         } else if (reason.cure() != null) {
             return " (cure: " + reason.cure() + ")";
         }
-        return reason.service() != null && isOutage(failure)
+        return reason.service() != null && isUnreachable(failure)
                 ? " (cure: check that " + reason.service() + " is running and reachable)"
                 : "";
     }
 
-    private static boolean isOutage(InlayException failure) {
+    /** Not every failure that is worth a retry: an {@code IOException} may also mean a missing file or malformed data. */
+    private static boolean isUnreachable(InlayException failure) {
         return failure.grpcStatus() == ErrorCode.GrpcStatus.UNAVAILABLE
                 || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                         .limit(MAX_CAUSES)

@@ -2,6 +2,7 @@ package dev.inlay.internal.sql;
 
 import dev.inlay.internal.concurrent.BoundedQueue;
 import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.time.internal.DroppedErrors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -17,9 +18,6 @@ public final class WorkQueue {
     private static final int OVERHEAD_BYTES = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
-
-    /** Reactor's key for the consumer of errors that come after a cancellation. Without one, Reactor logs them as errors. */
-    private static final String DROPPED_ERRORS = "reactor.onErrorDropped.local";
 
     private final Scheduler threads;
     /** Guarded by this. */
@@ -65,7 +63,7 @@ public final class WorkQueue {
     /** A cancellation interrupts the work, as at a shutdown while the database is down. Its failure is then no news. */
     private static Context expectingInterruption(Context context) {
         Consumer<Throwable> log = error -> LOG.debug("Work for the database has failed after it was cancelled", error);
-        return context.hasKey(DROPPED_ERRORS) ? context : context.put(DROPPED_ERRORS, log);
+        return context.hasKey(DroppedErrors.KEY) ? context : context.put(DroppedErrors.KEY, log);
     }
 
     private synchronized Entry enter(long bytes) {

@@ -11,9 +11,6 @@ import reactor.core.publisher.Mono;
 /** Receives the calls of other instances that only the runtime's own actors need. Thread-safe. */
 public interface RuntimeActorCalls {
 
-    /** The beginning of their types. */
-    String TYPE_PREFIX = "dapr.internal.";
-
     /** Calls a method with a stream of responses. The stream fails when the actor leaves this instance. */
     Flux<InvokeResponse> stream(String type, String id, InvokeRequest request);
 

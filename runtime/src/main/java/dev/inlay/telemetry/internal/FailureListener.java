@@ -17,6 +17,6 @@ public interface FailureListener {
     default void deadLetterForwarded(String binding) {}
 
     static FailureListener of(Telemetry telemetry) {
-        return telemetry.actorListener() instanceof WorkflowTelemetry known ? known.failureListener() : NONE;
+        return InternalTelemetry.of(telemetry).failureListener();
     }
 }

@@ -29,9 +29,6 @@ import reactor.util.context.ContextView;
  */
 final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable> {
 
-    /** Reactor's key for the consumer of a subscriber's dropped errors, which is the guard. */
-    private static final String KEY = "reactor.onErrorDropped.local";
-
     private static final Context SIGNAL_FATAL_ERRORS = signalFatalErrors();
 
     /** The guard of the code that this thread runs. */
@@ -58,7 +55,7 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
     FatalErrorGuard(MonoSink<T> sink) {
         this.sink = sink;
         this.context = Context.of(sink.contextView())
-                .putAll(SIGNAL_FATAL_ERRORS.put(KEY, this).readOnly());
+                .putAll(SIGNAL_FATAL_ERRORS.put(DroppedErrors.KEY, this).readOnly());
     }
 
     /** The context that {@code onErrorContinue} writes. Operators signal what its consumer throws. */
@@ -74,7 +71,7 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
 
     /** The guard of the code that has subscribed with this context; null if there is none. */
     static @Nullable FatalErrorGuard<?> of(ContextView context) {
-        return context.<Object>getOrDefault(KEY, null) instanceof FatalErrorGuard<?> guard ? guard : null;
+        return context.<Object>getOrDefault(DroppedErrors.KEY, null) instanceof FatalErrorGuard<?> guard ? guard : null;
     }
 
     /** Sets the guard of this thread, and returns the previous one. */

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.ActorKey;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Run;
 
@@ -33,8 +34,8 @@ record ActorTypes(AppIdentity self) {
     }
 
     private String type(String appId, String kind) {
-        return "dapr.internal." + self.namespaceOrDefault() + "." + (appId.isEmpty() ? self.appId() : appId) + "."
-                + kind;
+        return InternalActorTypes.PREFIX + self.namespaceOrDefault() + "." + (appId.isEmpty() ? self.appId() : appId)
+                + "." + kind;
     }
 
     boolean isOwn(String appId) {

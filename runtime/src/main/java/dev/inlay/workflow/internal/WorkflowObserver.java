@@ -8,8 +8,8 @@ import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.TraceContext;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.telemetry.Telemetry;
+import dev.inlay.telemetry.internal.InternalTelemetry;
 import dev.inlay.telemetry.internal.WorkflowListener;
-import dev.inlay.telemetry.internal.WorkflowTelemetry;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Episode;
@@ -41,7 +41,7 @@ final class WorkflowObserver {
     private final TimeSource time;
 
     WorkflowObserver(Telemetry telemetry, int maxBodySize, TimeSource time) {
-        WorkflowTelemetry workflows = WorkflowTelemetry.of(telemetry);
+        InternalTelemetry workflows = InternalTelemetry.of(telemetry);
         this.telemetry = telemetry;
         this.listener = workflows.workflowListener();
         this.spans = new WorkflowSpans(workflows.propagator());

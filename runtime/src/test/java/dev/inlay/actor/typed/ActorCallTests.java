@@ -143,7 +143,8 @@ class ActorCallTests {
                         .block(LocalActors.LIMIT))
                 .containsExactly(1, 2);
         assertThatThrownBy(() -> actors.client.blocking().invoke(ACTOR, "cube", 7, Integer.class))
-                .hasMessageContaining("the method cube of the actor Calculator/1: the actor has no such method");
+                .hasMessage("could not call the method cube of the actor Calculator/1: the actor has no such method"
+                        + " (cure: check that the actor's class has a public method of this name)");
     }
 
     @Test
@@ -266,8 +267,9 @@ class ActorCallTests {
         ActorKey actor = new ActorKey("Acount", "1");
         assertThat(new Failures(JsonCodec.standard())
                         .of(actor, "count", InlayException.of(ActorError.NO_ADDRESS, actor)))
-                .hasMessageStartingWith(
-                        "could not call the method count of the actor Acount/1: no running instance hosts its type (cure: ")
+                .hasMessage("could not call the method count of the actor Acount/1: no running instance hosts its type"
+                        + " (cure: check that the type is the name in @Actor of the actor's class, and that an application"
+                        + " with that class is running)")
                 .isInstanceOfSatisfying(
                         InlayException.class, error -> assertThat(error.code()).isEqualTo(ActorError.NO_ADDRESS));
     }

@@ -10,14 +10,19 @@ import dev.inlay.cluster.internal.ClusterMeters;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.telemetry.internal.FailureListener;
 import dev.inlay.testkit.process.FreePorts;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -135,6 +140,35 @@ class MonitoringTests {
 
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(() -> new Query(expression, texts).assertFits(scrape));
+    }
+
+    @Test
+    void theReferenceHasEveryCounterAndGaugeWithItsTags() throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/reference/observations.md"));
+        List<String> described = Pattern.compile("(?m)^\\| (`inlay\\S+ \\| (?:counter|gauge) \\|[^|]*)")
+                .matcher(page)
+                .results()
+                .map(row -> row.group(1).strip())
+                .toList();
+
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(shop.getBean(MeterRegistry.class).getMeters().stream()
+                        .filter(meter -> meter instanceof Counter || meter instanceof Gauge)
+                        .map(Meter::getId)
+                        // The guide of the outbox has its gauges.
+                        .filter(id -> id.getName().matches("inlay\\.(?!outbox).*"))
+                        .map(MonitoringTests::row)
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(described));
+    }
+
+    private static String row(Meter.Id meter) {
+        String tags = meter.getTags().stream()
+                .map(tag -> "`" + tag.getKey() + "`")
+                .filter(key -> !key.equals("`application`"))
+                .collect(Collectors.joining(", "));
+        return "`%s` | %s | %s"
+                .formatted(meter.getName(), meter.getType().name().toLowerCase(Locale.ROOT), tags)
+                .strip();
     }
 
     @Test

@@ -315,8 +315,10 @@ class CryptoClientTests {
     @Test
     void anUnknownProviderIsNamed() {
         assertThat(failureOf(crypto.encrypt("other", AES, data(1))))
-                .hasMessageContaining("there is no such component as 'other'");
+                .hasMessage(
+                        "could not encrypt with the key 'aes' of 'other': there is no such component as 'other' (there are: vault)");
         assertThat(failureOf(crypto.decrypt("other", data(1))))
-                .hasMessageContaining("there is no such component as 'other'");
+                .hasMessage(
+                        "could not decrypt with a key of 'other': there is no such component as 'other' (there are: vault)");
     }
 }

@@ -126,7 +126,8 @@ class ProviderPolicyTests {
         Awaitility.await().atMost(Calls.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             assertThat(result(crypto.decrypt("renamed", message))).isEqualTo(DATA);
             assertThat(failureOf(crypto.decrypt("vault", message)))
-                    .hasMessageContaining("there is no such component as 'vault'");
+                    .hasMessage(
+                            "could not decrypt with a key of 'vault': there is no such component as 'vault' (there are: renamed)");
         });
     }
 

@@ -8,6 +8,7 @@ import dev.inlay.controlplane.dashboard.instance.RuntimeMetadata;
 import dev.inlay.controlplane.dashboard.traffic.Edge;
 import dev.inlay.controlplane.dashboard.traffic.PolicyActivity;
 import dev.inlay.controlplane.dashboard.viewer.Viewer;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -194,7 +195,7 @@ final class ApplicationPage {
                 .map(RuntimeMetadata::actors)
                 .filter(Objects::nonNull)
                 .flatMap(actors -> actors.types().stream())
-                .filter(type -> !type.type().startsWith("dapr.internal."))
+                .filter(type -> !InternalActorTypes.contains(type.type()))
                 .collect(Collectors.toMap(
                         RuntimeMetadata.ActorType::type,
                         type -> type,

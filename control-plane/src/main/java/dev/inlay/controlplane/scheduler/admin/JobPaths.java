@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.scheduler.admin;
 
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import dev.inlay.protocol.internal.scheduler.TargetActorReminder;
@@ -11,7 +12,6 @@ import java.util.regex.Pattern;
 final class JobPaths {
 
     private static final String SEPARATOR = "||";
-    private static final String INTERNAL = "dapr.internal.";
 
     /** Dapr's sidecars keep the timers of workflows as reminders of these actor types. */
     private static final Pattern WORKFLOW_TYPE =
@@ -61,7 +61,7 @@ final class JobPaths {
             case "app/*" -> List.of(JobKeys.appTarget(namespace, parts[1]));
             case "actor/*" -> List.of(JobKeys.actorTarget(namespace, parts[1]));
             case "actor/*/*" -> List.of(JobKeys.actorTarget(namespace, parts[1]) + parts[2] + SEPARATOR);
-            case "workflow" -> List.of(kinds[1] + INTERNAL + namespace + ".");
+            case "workflow" -> List.of(kinds[1] + InternalActorTypes.PREFIX + namespace + ".");
             case "workflow/*" ->
                 List.of(internal(namespace, parts[1], "workflow"), internal(namespace, parts[1], "activity"));
             case "workflow/*/*" ->
@@ -80,6 +80,6 @@ final class JobPaths {
     }
 
     private static String internal(String namespace, String appId, String kind) {
-        return JobKeys.actorTarget(namespace, INTERNAL + namespace + "." + appId + "." + kind);
+        return JobKeys.actorTarget(namespace, InternalActorTypes.PREFIX + namespace + "." + appId + "." + kind);
     }
 }

@@ -153,9 +153,8 @@ public class InlayAutoConfiguration {
         return builder -> {
             observations.ifUnique(registry -> {
                 builder.observations(registry);
-                // Only here, because Actuator's observations have created it already. Without Actuator, an
-                // application's own
-                // MeterRegistry may depend on a client of the runtime.
+                // Only here, because Actuator's observations have created it already. Without Actuator,
+                // an application's own MeterRegistry may depend on a client of the runtime.
                 meters.ifUnique(builder::meters);
             });
             propagator.ifUnique(builder::propagator);

@@ -253,7 +253,8 @@ class ConfigurationClientTests {
         assertThat(onCaller).containsExactly(true, false, false);
         assertThat(network.watches).hasValue(0);
         assertThatThrownBy(() -> client.blocking().subscribe("other", List.of(), items -> {}))
-                .hasMessageContaining("there is no such component as 'other'");
+                .hasMessage(
+                        "could not subscribe to the configuration store 'other': there is no such component as 'other' (there are: config, retried)");
     }
 
     @Test

@@ -4,8 +4,11 @@ import dev.inlay.telemetry.ActorListener;
 import dev.inlay.telemetry.Telemetry;
 import io.micrometer.tracing.propagation.Propagator;
 
-/** A listener for actors that also serves those of workflows and of failures. Thread-safe. */
-public interface WorkflowTelemetry extends ActorListener {
+/**
+ * The listeners that {@link Telemetry} cannot return, because a new method there would be frozen. The listener for actors implements this
+ * interface, so that every decorator of a {@code Telemetry} passes it on. Thread-safe.
+ */
+public interface InternalTelemetry extends ActorListener {
 
     /** Registers its meters at the first call. */
     default WorkflowListener workflowListener() {
@@ -21,7 +24,7 @@ public interface WorkflowTelemetry extends ActorListener {
         return Propagator.NOOP;
     }
 
-    static WorkflowTelemetry of(Telemetry telemetry) {
-        return telemetry.actorListener() instanceof WorkflowTelemetry known ? known : new WorkflowTelemetry() {};
+    static InternalTelemetry of(Telemetry telemetry) {
+        return telemetry.actorListener() instanceof InternalTelemetry known ? known : new InternalTelemetry() {};
     }
 }

@@ -56,8 +56,8 @@ public enum StateError implements ErrorCode {
     /**
      * The state store cannot search by the content of values.
      *
-     * <p>Read values by their keys. Of Inlay's own stores only {@code state.in-memory} can search; it is meant for
-     * tests.
+     * <p>Read values by their keys, or use a store that can search: version 1 of {@code state.postgresql}, or
+     * {@code state.mongodb}.
      */
     STORE_NOT_QUERYABLE(
             "ERR_STATE_STORE_NOT_SUPPORTED",

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by a {@link Topic @Topic} or {@link dev.inlay.binding.Binding @Binding} method to reject an event permanently.
- * The event is not retried: it goes to the dead letter topic or binding if there is one, and is discarded otherwise.
+ * The event is not retried: the event of a topic goes to the dead letter topic if there is one. Otherwise, and always for
+ * a binding, the event is logged and discarded.
  *
  * <p>To treat existing exception classes in the same way, list them in {@link Topic#dropOn}.
  */

@@ -258,7 +258,8 @@ public interface StateClient {
     Mono<Void> transaction(List<StateOperation> operations, Map<String, String> metadata);
 
     /**
-     * Searches values by their JSON content. Of the built-in stores, only {@code state.in-memory} supports queries.
+     * Searches values by their JSON content. Of the built-in stores, version 1 of {@code state.postgresql}, {@code
+     * state.mongodb} and {@code state.in-memory} support queries.
      *
      * @param <T> the type of the value
      * @param query the filter, the sort order and the page to return

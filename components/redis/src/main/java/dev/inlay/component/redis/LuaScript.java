@@ -33,6 +33,9 @@ final class LuaScript {
     /** Checks expected values and applies any changes, all or none. */
     static final LuaScript TRANSACT = new LuaScript(read("transact.lua"));
 
+    /** Writes one hash if one expected value is present. */
+    static final LuaScript FENCED_SET = new LuaScript(withTransact("fenced-set.lua"));
+
     /** The first step of a {@link ClusterJournal}. */
     static final LuaScript COMMIT = new LuaScript(withTransact("commit.lua"));
 
@@ -86,17 +89,23 @@ final class LuaScript {
     }
 
     private static LuaScript scriptFor(PlannedTransaction transaction) {
-        return transaction.isSingleSet() ? SET : TRANSACT;
+        if (transaction.isSingleSet()) {
+            return SET;
+        }
+        return transaction.isFencedSet() ? FENCED_SET : TRANSACT;
     }
 
     private AsyncCommand<String, byte[], Long> command(
             CommandType type, byte[] script, PlannedTransaction transaction) {
-        return command(
-                type,
-                script,
-                new IntegerOutput<>(RedisConnection.CODEC),
-                transaction.keys(),
-                this == SET ? transaction.writes().get(0)::addAlone : transaction::addArguments);
+        return command(type, script, new IntegerOutput<>(RedisConnection.CODEC), transaction.keys(), arguments -> {
+            if (this == SET) {
+                transaction.writes().get(0).addAlone(arguments);
+            } else if (this == FENCED_SET) {
+                transaction.addFenced(arguments);
+            } else {
+                transaction.addArguments(arguments);
+            }
+        });
     }
 
     private static <T> AsyncCommand<String, byte[], T> command(

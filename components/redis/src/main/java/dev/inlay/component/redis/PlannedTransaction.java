@@ -12,6 +12,7 @@ import io.lettuce.core.protocol.CommandArgs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import reactor.core.publisher.Mono;
 
 /**
@@ -34,6 +35,21 @@ record PlannedTransaction(List<PlannedWrite> writes, List<ExpectedValue> expecte
     /** Whether this only writes one hash, for which there is a faster script. */
     boolean isSingleSet() {
         return writes.size() == 1 && expected.isEmpty() && writes.get(0).verb() == PlannedWrite.Verb.SET;
+    }
+
+    /** Whether this writes one hash without options if one key has a value. Most saves of actors do, so they have a faster script. */
+    boolean isFencedSet() {
+        return writes.size() == 1
+                && expected.size() == 1
+                && expected.get(0).value() != null
+                && writes.get(0).verb() == PlannedWrite.Verb.SET
+                && !writes.get(0).hasOptions();
+    }
+
+    /** Adds the arguments of {@code fenced-set.lua}. */
+    void addFenced(CommandArgs<String, byte[]> arguments) {
+        arguments.add(Objects.requireNonNull(expected.get(0).value()).bytes());
+        writes.get(0).addAlone(arguments);
     }
 
     /** All keys, in the order of the arguments. A key can occur several times. */

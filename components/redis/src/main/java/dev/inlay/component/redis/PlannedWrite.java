@@ -116,15 +116,19 @@ record PlannedWrite(StoreOperation operation, Verb verb, String expected, byte[]
     /** Adds the arguments of {@code set.lua}: only value and start if there are no conditions. */
     void addAlone(CommandArgs<String, byte[]> arguments) {
         arguments.add(value).add(start());
-        String mark = mark();
-        if (!expected.isEmpty() || !mark.isEmpty() || !ttl.isEmpty()) {
-            arguments.add(expected).add(mark).add(ttl);
+        if (hasOptions()) {
+            arguments.add(expected).add(mark()).add(ttl);
             if (operation instanceof StoreSet set
                     && set.etag() != null
                     && "true".equals(set.metadata().get(WriteHints.MUST_EXIST))) {
                 arguments.add("1");
             }
         }
+    }
+
+    /** Whether there is more to say than the value: an expected version, the mark of a first write, or an expiry. */
+    boolean hasOptions() {
+        return !expected.isEmpty() || !mark().isEmpty() || !ttl.isEmpty();
     }
 
     /** The number after which the versions of a new key start. */

@@ -156,6 +156,46 @@ class RedisLayoutTests {
     }
 
     @Test
+    void aWriteBehindAFenceHasTheSameLayoutAsAnyOther() {
+        run(store.set(new StoreSet("app||fence", bytes("mine"))));
+        run(fenced(write("1"), "mine"));
+        assertThat(fields()).isEqualTo(Map.of("data", "1", "writes", "1"));
+        assertThat(redis().commands().hget(KEY, "version"))
+                .as("starts at a random number")
+                .hasSizeGreaterThan(3);
+
+        run(fenced(write("2", Duration.ofSeconds(500)), "mine"));
+        redis().commands().scriptFlush();
+        run(fenced(write("3"), "mine"));
+        assertThat(fields()).isEqualTo(Map.of("data", "3", "writes", "3"));
+        assertThat(redis().commands().ttl(KEY)).isPositive();
+
+        redis().commands().set(KEY, "old data");
+        run(fenced(write("4"), "mine"));
+        assertThat(fields()).isEqualTo(Map.of("data", "4", "writes", "1"));
+    }
+
+    @Test
+    void aWriteBehindAFenceChangesNothingIfItFails() {
+        assertThatThrownBy(() -> run(fenced(write("1"), ""))).isInstanceOf(UnexpectedValueException.class);
+        run(store.set(new StoreSet("app||fence", bytes("theirs"))));
+        assertThatThrownBy(() -> run(fenced(write("1"), "mine"))).isInstanceOf(UnexpectedValueException.class);
+        assertThat(redis().commands().exists(KEY)).isZero();
+
+        run(store.set(write("1")));
+        assertThatThrownBy(() -> run(fenced(write("2", "7", Concurrency.UNSPECIFIED), "theirs")))
+                .isInstanceOf(EtagMismatchException.class);
+        redis().commands().hset(KEY, "version", "many");
+        assertThatThrownBy(() -> run(fenced(write("2"), "theirs"))).hasMessageContaining("is not a number");
+        assertThat(redis().commands().hgetall(KEY)).isEqualTo(Map.of("data", "1", "version", "many"));
+    }
+
+    private Mono<Void> fenced(StoreOperation write, String name) {
+        return store.transactFenced(
+                "app||fence", List.of(write), List.of(new ExpectedValue("app||fence", bytes(name))));
+    }
+
+    @Test
     void aKeyThatCannotBeReadIsNoUnexpectedValue() {
         redis().commands().lpush("app||fence", "1");
         assertThatThrownBy(() ->

@@ -144,7 +144,6 @@ final class ActiveActors {
             Turn turn = new Turn(actor, call, place, turns, time);
             Mono<T> execution = turn.run(body, () -> deactivate(actor).subscribe());
             return (start == null ? execution : awaitTurn(actor, call, start).then(execution))
-                    .onErrorMap(CallQueue.ClosedException.class, closed -> new ActorMovedException())
                     .doFinally(signal -> {
                         turn.callerLeft();
                         eviction.evictIfNeeded();
@@ -173,6 +172,7 @@ final class ActiveActors {
         // The timeout of a policy has not freed the actor, so it must end the wait, too.
         Mono<Void> limited = actor.isHeld() ? call.policy().run(() -> start) : start;
         return Handoff.fromCaller(counted(actor.key().type(), limited), time.detachedScheduler())
+                .onErrorMap(CallQueue.ClosedException.class, closed -> new ActorMovedException())
                 // The deactivation may have begun while the call was changing threads.
                 .then(Mono.defer(() -> actor.isEnding() ? Mono.error(new ActorMovedException()) : Mono.empty()));
     }

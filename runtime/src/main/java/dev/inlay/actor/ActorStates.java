@@ -5,6 +5,7 @@ import dev.inlay.error.ActorError;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.state.ActorStateAccess;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
@@ -22,6 +23,7 @@ import dev.inlay.state.internal.EncryptedValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +89,8 @@ final class ActorStates {
 
         /** Executes operations if the fence has this name. */
         Mono<Void> transact(StateStore component, List<StoreOperation> operations, StateValue name) {
-            return component.transactFenced(key(FENCE), operations, List.of(new ExpectedValue(key(FENCE), name)));
+            String fence = key(FENCE);
+            return component.transactFenced(fence, operations, List.of(new ExpectedValue(fence, name)));
         }
 
         /** Whether a transaction can check this value together with the fence. One of Redis Cluster cannot. */
@@ -207,15 +210,16 @@ final class ActorStates {
     Mono<Void> change(ActiveActor active, List<RawActorClient.StateChange> changes) {
         Keys keys = Keys.of(app, active.key());
         List<StoreOperation> operations = operations(keys, changes);
-        return operations.isEmpty()
-                ? Mono.empty()
-                : transact(active, keys, operations)
-                        .doOnSuccess(done -> {
-                            active.fence().hasState(operations.stream().allMatch(ActorStates::lasts));
-                            changes.forEach(
-                                    change -> active.footprint().valueHas(change.key(), lengthOf(change.value())));
-                        })
-                        .onErrorMap(error -> failed(ActorError.STATE_SAVE, error));
+        if (operations.isEmpty()) {
+            return Mono.empty();
+        }
+        return Ending.of(
+                transact(active, keys, operations),
+                done -> {
+                    active.fence().hasState(allLast(operations));
+                    changes.forEach(change -> active.footprint().valueHas(change.key(), lengthOf(change.value())));
+                },
+                error -> failed(ActorError.STATE_SAVE, error));
     }
 
     /** See {@link dev.inlay.actor.internal.FencedState#canCompare}. */
@@ -268,15 +272,33 @@ final class ActorStates {
     }
 
     private static List<StoreOperation> operations(Keys keys, List<RawActorClient.StateChange> changes) {
-        return changes.stream().map(change -> operation(keys, change)).toList();
+        List<StoreOperation> operations = new ArrayList<>(changes.size());
+        for (RawActorClient.StateChange change : changes) {
+            operations.add(operation(keys, change));
+        }
+        return Collections.unmodifiableList(operations);
     }
 
     private static int lengthOf(@Nullable StateValue value) {
         return value == null ? 0 : value.bytes().length;
     }
 
-    private static boolean lasts(StoreOperation operation) {
-        return operation instanceof StoreSet set && set.ttl() == null;
+    private static boolean allLast(List<StoreOperation> operations) {
+        for (StoreOperation operation : operations) {
+            if (!(operation instanceof StoreSet set && set.ttl() == null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean hasEtag(List<StoreOperation> operations) {
+        for (StoreOperation operation : operations) {
+            if (operation.etag() != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static StoreOperation operation(Keys keys, RawActorClient.StateChange change) {
@@ -301,12 +323,12 @@ final class ActorStates {
     private Mono<Void> transact(ActiveActor active, Keys keys, List<StoreOperation> operations) {
         StateFence fence = active.fence();
         Set<StateValue> written = ConcurrentHashMap.newKeySet();
-        return claim(fence, keys)
-                .then(store.transact(
-                        operations.size() + 1,
-                        component -> component.checksValues()
-                                ? attempt(component, keys, operations, fence, written::add)
-                                : component.transact(operations)))
+        Mono<Void> transaction = store.transact(
+                operations.size() + 1,
+                component -> component.checksValues()
+                        ? attempt(component, keys, operations, fence, written::add)
+                        : component.transact(operations));
+        return (fence.isClaimed() ? transaction : claim(fence, keys).then(transaction))
                 .onErrorResume(
                         error -> error instanceof UnexpectedValueException || error instanceof EtagMismatchException,
                         rejected -> store.get(List.of(keys.read(FENCE))).flatMap(found -> {
@@ -335,7 +357,7 @@ final class ActorStates {
             List<StoreOperation> operations,
             StateFence fence,
             Consumer<StateValue> onNewName) {
-        StateFence.Attempt attempt = fence.begin(operations.stream().anyMatch(operation -> operation.etag() != null));
+        StateFence.Attempt attempt = fence.begin(hasEtag(operations));
         StateValue replacement = attempt.replacement();
         List<StoreOperation> all = operations;
         if (replacement != null) {
@@ -343,10 +365,16 @@ final class ActorStates {
             all = new ArrayList<>(operations);
             all.add(keys.write(component, replacement));
         }
-        return keys.transact(component, all, attempt.expected())
-                .doOnSuccess(done -> fence.succeeded(attempt))
-                .doOnCancel(fence::uncertain)
-                .doOnError(ActorStateAccess::mayHaveSucceeded, error -> fence.uncertain());
+        return Ending.of(
+                keys.transact(component, all, attempt.expected()),
+                done -> fence.succeeded(attempt),
+                error -> {
+                    if (ActorStateAccess.mayHaveSucceeded(error)) {
+                        fence.uncertain();
+                    }
+                    return error;
+                },
+                fence::uncertain);
     }
 
     private static Throwable failed(ActorError code, Throwable error) {

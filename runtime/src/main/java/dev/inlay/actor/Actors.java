@@ -106,7 +106,7 @@ final class Actors implements RawActorClient {
             ActiveActor activation = active.find(actor);
             // A turn that cannot save must not take the fence from the instance that has the actor now.
             boolean canSave = activation != null && turn.admit(activation, active.isHeld(actor));
-            return fromStore(states.get(actor, keys, canSave ? activation : null));
+            return states.get(actor, keys, canSave ? activation : null);
         });
     }
 
@@ -131,7 +131,7 @@ final class Actors implements RawActorClient {
             if (activation == null || !turn.admit(activation, isHeld)) {
                 return Mono.error(InlayException.of(ActorError.TURN_OVER, actor));
             }
-            return fromStore(states.change(activation, changes))
+            return states.change(activation, changes)
                     .doOnError(error -> {
                         boolean isLost = ActorRouter.isActivationLost(error);
                         if (isLost || activation.fence().isUncertain()) {
@@ -149,10 +149,6 @@ final class Actors implements RawActorClient {
                         }
                     });
         });
-    }
-
-    private <T> Mono<T> fromStore(Mono<T> result) {
-        return Handoff.fromIo(result, time.detachedScheduler());
     }
 
     private <T> Mono<T> hosted(ActorKey actor, ActorError notHosted, Supplier<Mono<T>> call) {

@@ -69,6 +69,17 @@ final class Turn {
         return id;
     }
 
+    /** The JVM inflates the monitor of an object whose identity hash is first computed under its lock, as {@link #begin} would. */
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
     /** The method, reminder or timer. */
     String name() {
         return call.name();

@@ -9,7 +9,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
 /** Names and keys for calls of actors. */
-abstract class ActorConvention<C extends Observation.Context & ActorCallContext> implements ObservationConvention<C> {
+abstract class ActorConvention<C extends Observation.Context> implements ObservationConvention<C> {
 
     private static final int MAX_TYPES = 200;
     private static final KeyValue SERVICE = ActorSpanKeys.SERVICE.withValue("ServiceInvocation");
@@ -29,6 +29,11 @@ abstract class ActorConvention<C extends Observation.Context & ActorCallContext>
         public String getName() {
             return InlayObservation.ACTOR_CLIENT.getName();
         }
+
+        @Override
+        ActorCallContext call(ActorClientObservationContext context) {
+            return context;
+        }
     }
 
     /** For callees. */
@@ -43,23 +48,33 @@ abstract class ActorConvention<C extends Observation.Context & ActorCallContext>
         public String getName() {
             return InlayObservation.ACTOR_SERVER.getName();
         }
+
+        @Override
+        ActorCallContext call(ActorServerObservationContext context) {
+            return context;
+        }
     }
+
+    /** A second bound of the type parameter would do, but before Java 23 its casts are slow if several threads make them. */
+    abstract ActorCallContext call(C context);
 
     @Override
     public String getContextualName(C context) {
-        return "CallActor/" + context.actorType() + "/" + context.request().method();
+        ActorCallContext call = call(context);
+        return "CallActor/" + call.actorType() + "/" + call.request().method();
     }
 
     @Override
     public KeyValues getLowCardinalityKeyValues(C context) {
-        InvokeResponse response = context.response();
+        ActorCallContext call = call(context);
+        InvokeResponse response = call.response();
         return KeyValues.of(
-                ActorKeys.TYPE.withValue(types.of(context.actorType())),
+                ActorKeys.TYPE.withValue(types.of(call.actorType())),
                 ActorKeys.STATUS.withValue(response == null ? "none" : Integer.toString(response.status())));
     }
 
     @Override
     public KeyValues getHighCardinalityKeyValues(C context) {
-        return KeyValues.of(SERVICE, ActorSpanKeys.ACTOR.withValue(context.actorName()));
+        return KeyValues.of(SERVICE, ActorSpanKeys.ACTOR.withValue(call(context).actorName()));
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.telemetry;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.message.GrpcOutcome;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -83,6 +84,9 @@ public final class ObservedTelemetry implements Telemetry {
     @Override
     public <T> Mono<T> observeComponent(
             ComponentObservation observation, String component, String operation, Supplier<Mono<T>> call) {
+        if (registry.isNoop()) {
+            return Mono.defer(call);
+        }
         ComponentConvention convention = componentConventions.computeIfAbsent(observation, ComponentConvention::new);
         return Mono.deferContextual(view -> {
             var context = new ComponentObservationContext(observation, component, operation);
@@ -149,6 +153,9 @@ public final class ObservedTelemetry implements Telemetry {
             Function<InvokeRequest, Mono<InvokeResponse>> call) {
         if (isOfWorkflows(actorType)) {
             return call.apply(request);
+        }
+        if (registry.isNoop()) {
+            return Mono.defer(() -> call.apply(request));
         }
         return Mono.deferContextual(view -> {
             var context = new ActorClientObservationContext(actorType, actorId, request, parent(view) != null);
@@ -276,18 +283,20 @@ public final class ObservedTelemetry implements Telemetry {
                 observation.stop();
             }
         };
-        return Mono.defer(call)
-                .doOnSuccess(value -> {
+        Mono<T> observed = Ending.of(
+                Mono.defer(call),
+                value -> {
                     if (value != null) {
                         onValue.accept(value);
                     }
                     stop.run();
-                })
-                .doOnError(error -> {
+                },
+                error -> {
                     observation.error(error);
                     stop.run();
-                })
-                .doOnCancel(stop)
-                .contextWrite(context -> context.put(ObservationThreadLocalAccessor.KEY, observation));
+                    return error;
+                },
+                stop);
+        return observed.contextWrite(context -> context.put(ObservationThreadLocalAccessor.KEY, observation));
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.state.StoredValue;
 import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedScheduler;
@@ -20,11 +21,12 @@ import reactor.core.publisher.Mono;
  * An active actor: its object and its memory.
  *
  * <p>Its memory is equal to the store after each call. If that is not certain, because changes could not be saved or a call was
- * cancelled, the activation is {@linkplain #isLost lost}, and the next call needs another one.
+ * cancelled, the activation is lost, and the next call needs another one.
  */
 final class Activation {
 
     private static final @Nullable Object[] NO_ARGUMENTS = {};
+    private static final Object NO_RESULT = new Object();
 
     private final ActorKey key;
     private final ActorClass type;
@@ -33,7 +35,10 @@ final class Activation {
     private final Usage usage = new Usage();
     private final Object target;
     private final Object proxy;
+
+    /** Whether the memory may differ from the store, or a method that changes it may still be running. */
     private volatile boolean isLost;
+
     private @Nullable ActorOutbox outbox;
 
     /**
@@ -47,6 +52,12 @@ final class Activation {
         ActorOutbox newOutbox(ActorKey actor) {
             return new ActorOutbox(actor, client, messaging);
         }
+    }
+
+    /** Converts the result of a method, which is null if there is none. */
+    @FunctionalInterface
+    interface Conversion<T> {
+        T apply(@Nullable Object result, JsonCodec codec);
     }
 
     private Activation(ActorKey key, ActorClass type, ActorMemory memory, Environment environment) {
@@ -82,7 +93,7 @@ final class Activation {
             Mono<Object> activated = callback == null ? Mono.empty() : created.run(callback, NO_ARGUMENTS);
             // An object whose activation has failed is not deactivated, but this one was activated.
             Mono<Void> restored = created.memory.restoreDeclaredReminders(environment.client());
-            return created.finish(turn, restored.then(activated).thenReturn(created))
+            return created.finish(turn, restored.then(activated), (result, unused) -> created, () -> {})
                     .onErrorResume(error -> error instanceof MethodFailure
                             ? Mono.error(error)
                             : created.end().then(Mono.error(error)));
@@ -92,14 +103,17 @@ final class Activation {
     /**
      * Calls a method and saves what it has changed.
      *
-     * @param convert converts the result, null if there is none; if that fails, nothing is saved
+     * @param convert if it fails, nothing is saved
+     * @param onLost runs before the call fails or is cancelled, if the activation is lost then
      * @return fails with {@link MethodFailure} if the method fails, otherwise because the changes cannot be saved
      */
-    <T> Mono<T> call(ActorMethod method, @Nullable Object[] arguments, Function<@Nullable Object, T> convert) {
+    <T> Mono<T> call(ActorMethod method, @Nullable Object[] arguments, Conversion<T> convert, Runnable onLost) {
         return Mono.defer(() -> {
-            Mono<T> result =
-                    run(method, arguments).map(convert).switchIfEmpty(Mono.fromSupplier(() -> convert.apply(null)));
-            return method.isReadOnly() ? result.onErrorMap(MethodFailure::of) : finish(memory.begin(), result);
+            Mono<Object> code = run(method, arguments);
+            return method.isReadOnly()
+                    ? mapResult(code, result -> convert.apply(result, memory.codec()))
+                            .onErrorMap(MethodFailure::of)
+                    : finish(memory.begin(), code, convert, onLost);
         });
     }
 
@@ -107,19 +121,39 @@ final class Activation {
         return environment.runner().run(method, method.isPrivate() ? target : proxy, arguments, usage);
     }
 
-    private <T> Mono<T> finish(ActorMemory.Call call, Mono<T> code) {
-        return code.map(result -> new Finished<>(result, memory.end(call)))
+    private static <T> Mono<T> mapResult(Mono<Object> code, Function<@Nullable Object, T> mapper) {
+        return code.defaultIfEmpty(NO_RESULT).map(result -> mapper.apply(result == NO_RESULT ? null : result));
+    }
+
+    private <T> Mono<T> finish(ActorMemory.Call call, Mono<Object> code, Conversion<T> convert, Runnable onLost) {
+        Mono<T> saved = mapResult(code, result -> memory.end(call, codec -> convert.apply(result, codec)))
                 .onErrorMap(error -> {
                     memory.discard(call);
                     return MethodFailure.of(error);
                 })
                 .flatMap(finished -> finished.changes().isEmpty()
                         ? Mono.just(finished.result())
-                        : save(finished.changes()).thenReturn(finished.result()))
-                .doOnCancel(() -> isLost |= !memory.cancel(call));
+                        : save(finished.changes()).thenReturn(finished.result()));
+        return Ending.of(
+                saved,
+                result -> {},
+                error -> {
+                    runIfLost(onLost);
+                    return error;
+                },
+                () -> {
+                    if (!memory.cancel(call)) {
+                        isLost = true;
+                    }
+                    runIfLost(onLost);
+                });
     }
 
-    private record Finished<T>(T result, ActorMemory.Changes changes) {}
+    private void runIfLost(Runnable action) {
+        if (isLost) {
+            action.run();
+        }
+    }
 
     private Mono<Void> save(ActorMemory.Changes changes) {
         RawActorClient client = environment.client();
@@ -161,11 +195,6 @@ final class Activation {
     /** See {@link DeclaredReminders#isLeftOver}. */
     boolean isLeftOver(String reminder) {
         return memory.isLeftOver(reminder);
-    }
-
-    /** Whether the memory may differ from the store, or a method that changes it may still be running. */
-    boolean isLost() {
-        return isLost;
     }
 
     /** Releases the object after its last method has ended. */

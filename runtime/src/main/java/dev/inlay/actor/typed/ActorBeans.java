@@ -11,9 +11,11 @@ import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageHeaders;
 import dev.inlay.state.StoredValue;
 import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.DetachedScheduler;
@@ -22,9 +24,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -129,29 +131,30 @@ public final class ActorBeans implements ActorHost {
             request.body().release();
             return Mono.error(new ActorMethodNotFoundException(actor, request.method()));
         }
-        return request.body()
+        Mono<InvokeResponse> response = request.body()
                 .toBytes(Integer.MAX_VALUE)
                 .flatMap(body -> call(
                         actor,
                         method,
                         () -> Arguments.read(method, body, codec),
-                        result -> responses.of(result, method.result(), request.headers())))
-                .contextWrite(context -> CallContext.withChain(context, CallContext.chain(request.headers())))
-                .onErrorMap(MethodFailure.class, failure -> {
-                    FailureStatus status = environment.dependencies().status(failure.reason());
-                    log(actor, method, failure.reason());
-                    return responses.failure(failure.reason(), status);
-                })
-                .as(ActorBeans::silentAfterCancel);
+                        (result, writer) -> Responses.of(result, method.result(), request.headers(), writer)));
+        return inChain(response, request.headers(), reason -> {
+            FailureStatus status = environment.dependencies().status(reason);
+            log(actor, method, reason);
+            return responses.failure(reason, status);
+        });
     }
 
-    /** An interrupted method fails when nobody waits for it any more, which Reactor would log as a dropped error. */
-    private static <T> Mono<T> silentAfterCancel(Mono<T> call) {
-        return Mono.defer(() -> {
-            AtomicBoolean isCancelled = new AtomicBoolean();
-            return call.doOnCancel(() -> isCancelled.set(true))
-                    .onErrorResume(error -> isCancelled.get(), error -> Mono.never());
-        });
+    /**
+     * An interrupted method fails when nobody waits for it any more. {@link Ending} keeps Reactor from logging that as a dropped error.
+     *
+     * @param onFailure converts what the method has thrown
+     */
+    private static <T> Mono<T> inChain(Mono<T> call, MessageHeaders headers, UnaryOperator<Throwable> onFailure) {
+        return Ending.of(
+                call.contextWrite(context -> CallContext.withChain(context, CallContext.chain(headers))),
+                result -> {},
+                error -> error instanceof MethodFailure failure ? onFailure.apply(failure.reason()) : error);
     }
 
     private static @Nullable ActorMethod method(ActorClass type, InvokeRequest request) {
@@ -174,19 +177,17 @@ public final class ActorBeans implements ActorHost {
         if (ActorOutbox.isReminder(trigger)) {
             return Mono.defer(() -> outbox(actor).flush(trigger.name())).thenReturn(TriggerResult.CONTINUE);
         }
-        return Mono.defer(() -> {
-                    ActorMethod method = method(type(actor), trigger);
-                    return call(
-                                    actor,
-                                    method,
-                                    () -> Arguments.read(method, trigger.data(), codec),
-                                    result -> TriggerResult.CONTINUE)
-                            .map(result -> isLeftOver(actor, trigger) ? TriggerResult.CANCEL : result)
-                            .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
-                })
-                .contextWrite(context -> CallContext.withChain(context, CallContext.chain(trigger.headers())))
-                .onErrorMap(MethodFailure.class, MethodFailure::reason)
-                .as(ActorBeans::silentAfterCancel);
+        Mono<TriggerResult> delivered = Mono.defer(() -> {
+            ActorMethod method = method(type(actor), trigger);
+            return call(
+                            actor,
+                            method,
+                            () -> Arguments.read(method, trigger.data(), codec),
+                            (result, writer) -> TriggerResult.CONTINUE)
+                    .map(result -> isLeftOver(actor, trigger) ? TriggerResult.CANCEL : result)
+                    .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
+        });
+        return inChain(delivered, trigger.headers(), reason -> reason);
     }
 
     /** No object is created for it, so an actor that cannot be activated does not hold up what it has committed. */
@@ -217,26 +218,24 @@ public final class ActorBeans implements ActorHost {
         return method == null ? ActorClass.find(type.timers(), "Timer", trigger.name()) : method;
     }
 
-    /** Calls an actor, after its activation if necessary. */
+    /** Calls an actor, after its activation if necessary. The result must be subscribed to at once. */
     private <T> Mono<T> call(
             ActorKey actor,
             ActorMethod method,
             Supplier<@Nullable Object[]> arguments,
-            Function<@Nullable Object, T> convert) {
-        return Mono.defer(() -> {
-            @Nullable Object[] values;
-            try {
-                values = arguments.get();
-            } catch (RuntimeException e) {
-                return Mono.error(new MethodFailure(e));
-            }
-            ActiveObject object = objects.computeIfAbsent(actor, ActiveObject::new);
-            Activation active = object.active;
-            return active == null
-                    ? Handoff.fromCaller(object.activation, DetachedScheduler.INSTANCE)
-                            .flatMap(created -> object.call(created, method, values, convert))
-                    : object.call(active, method, values, convert);
-        });
+            Activation.Conversion<T> convert) {
+        @Nullable Object[] values;
+        try {
+            values = arguments.get();
+        } catch (RuntimeException e) {
+            return Mono.error(new MethodFailure(e));
+        }
+        ActiveObject object = objects.computeIfAbsent(actor, ActiveObject::new);
+        Activation active = object.active;
+        return active == null
+                ? Handoff.fromCaller(object.activation, DetachedScheduler.INSTANCE)
+                        .flatMap(created -> object.call(created, method, values, convert))
+                : object.call(active, method, values, convert);
     }
 
     @Override
@@ -279,15 +278,13 @@ public final class ActorBeans implements ActorHost {
                 Activation current,
                 ActorMethod method,
                 @Nullable Object[] arguments,
-                Function<@Nullable Object, T> convert) {
+                Activation.Conversion<T> convert) {
             // The object must be replaced before the caller is notified, because the next call may start then.
-            return current.call(method, arguments, convert)
-                    .doOnError(error -> removeIfLost(current))
-                    .doFinally(signal -> removeIfLost(current));
+            return current.call(method, arguments, convert, this::removeLost);
         }
 
-        private void removeIfLost(Activation current) {
-            if (current.isLost() && objects.remove(actor, this)) {
+        private void removeLost() {
+            if (objects.remove(actor, this)) {
                 // Not in the context of the caller whose call has failed.
                 Handoff.leaveThread(DetachedScheduler.INSTANCE).then(end()).subscribe();
             }

@@ -10,6 +10,7 @@ import dev.inlay.state.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -24,6 +25,7 @@ final class ActorMemory implements HeldValue.TurnState {
 
     private final ActorKey key;
     private final ActorClass type;
+    private final JsonCodec codec;
     private final List<HeldValue> values;
     private final Wakeups wakeups;
     private final @Nullable DeclaredReminders reminders;
@@ -35,6 +37,7 @@ final class ActorMemory implements HeldValue.TurnState {
             ActorKey key, ActorClass type, JsonCodec codec, Map<String, StoredValue> stored, ActorMessaging messaging) {
         this.key = key;
         this.type = type;
+        this.codec = codec;
         this.wakeups = new Wakeups(key, type, codec, this, messaging);
         this.values = type.constructor().values().stream()
                 .map(definition -> new HeldValue(definition, codec, this, bytes(stored, definition.key())))
@@ -85,6 +88,10 @@ final class ActorMemory implements HeldValue.TurnState {
         }
     }
 
+    JsonCodec codec() {
+        return codec;
+    }
+
     /** The values in the order of {@link ActorConstructor#values()}. */
     List<HeldValue> values() {
         return values;
@@ -116,8 +123,21 @@ final class ActorMemory implements HeldValue.TurnState {
         return call;
     }
 
-    /** Ends a call that has succeeded. Returns the changes that are now to be saved, and then confirmed by {@link #saved}. */
-    synchronized Changes end(Call call) {
+    /** The converted result of a call, and the changes that are now to be saved, and then confirmed by {@link #saved}. */
+    record Finished<T>(T result, Changes changes) {}
+
+    /**
+     * Ends a call that has succeeded. The result is converted under the lock: an inner call must not change a value and end between
+     * the conversion and the save, which uses the same JSON.
+     *
+     * @param result converts the result with this codec; if that fails, the call has not ended
+     */
+    synchronized <T> Finished<T> end(Call call, Function<JsonCodec, T> result) {
+        JsonCodec shared = new SharedEncoding(codec);
+        return new Finished<>(result.apply(shared), changes(call, shared));
+    }
+
+    private Changes changes(Call call, JsonCodec writer) {
         if (outermost != null && outermost != call) {
             return Changes.NONE;
         }
@@ -125,7 +145,7 @@ final class ActorMemory implements HeldValue.TurnState {
         boolean hasState = values.isEmpty();
         for (HeldValue value : values) {
             hasState |= value.isPresent();
-            add(value.change(), changes);
+            add(value.change(writer), changes);
         }
         if (reminders != null) {
             add(reminders.update(hasState, wakeups), changes);

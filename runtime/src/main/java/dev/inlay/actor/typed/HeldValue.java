@@ -80,9 +80,9 @@ final class HeldValue implements ActorState<Object> {
     }
 
     /** The change since the last {@link #saved}; null if there is none. */
-    @Nullable StateChange change() {
+    @Nullable StateChange change(JsonCodec writer) {
         Object current = value;
-        next = !isUsed ? stored : current == null ? null : type.write(current, codec);
+        next = !isUsed ? stored : current == null ? null : type.write(current, writer);
         if (Arrays.equals(next, stored)) {
             return null;
         }

@@ -39,15 +39,16 @@ record Responses(JsonCodec codec) {
      * @param result null if the method returned nothing
      * @param type its declared type
      * @param request the headers of the request
+     * @param writer writes the result
      */
-    InvokeResponse of(@Nullable Object result, Type type, MessageHeaders request) {
+    static InvokeResponse of(@Nullable Object result, Type type, MessageHeaders request, JsonCodec writer) {
         if (result == null) {
             // The SDK for Python calls by HTTP and fails without JSON; that for Java calls by gRPC and fails with null.
             return request.contains(HTTP_API_HEADER) ? NULL : NOTHING;
         }
         return result instanceof byte[] bytes
                 ? new InvokeResponse(200, MessageHeaders.of("content-type", Results.BYTES), MessageBody.of(bytes))
-                : new InvokeResponse(200, JSON, MessageBody.of(codec.encode(result, type)));
+                : new InvokeResponse(200, JSON, MessageBody.of(writer.encode(result, type)));
     }
 
     /**

@@ -1,0 +1,44 @@
+package dev.inlay.actor.typed;
+
+import dev.inlay.codec.JsonCodec;
+import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes an object once if a method returns what it has in its state. Serves the end of one call, during which nobody may change the
+ * object. Not thread-safe.
+ */
+final class SharedEncoding implements JsonCodec {
+
+    private final JsonCodec codec;
+    private @Nullable Encoded first;
+
+    private record Encoded(@Nullable Object value, Type type, byte[] json) {}
+
+    SharedEncoding(JsonCodec codec) {
+        this.codec = codec;
+    }
+
+    @Override
+    public byte[] encode(@Nullable Object value) {
+        return codec.encode(value);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // equal objects can have different JSON
+    public byte[] encode(@Nullable Object value, Type type) {
+        if (first == null) {
+            first = new Encoded(value, type, codec.encode(value, type));
+            return first.json();
+        }
+        // A copy, because a caller who asks for bytes gets the array of the response, and may change it.
+        return first.value() == value && first.type().equals(type)
+                ? first.json().clone()
+                : codec.encode(value, type);
+    }
+
+    @Override
+    public <T> @Nullable T decode(byte[] json, Type type) {
+        return codec.decode(json, type);
+    }
+}

@@ -9,8 +9,10 @@ import dev.inlay.message.MessageBody;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMessage;
@@ -69,10 +71,15 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
             first.fail(new EOFException("the connection was closed at once"), false);
             return;
         }
-        channel.pipeline()
-                .addBefore(NettyPipeline.ReactiveBridge, null, new HttpRequestEncoder())
-                .addBefore(NettyPipeline.ReactiveBridge, null, client.new Decoder())
-                .addBefore(NettyPipeline.ReactiveBridge, null, client);
+        ChannelPipeline pipeline = channel.pipeline();
+        boolean isOfReactorNetty = pipeline.get(NettyPipeline.ReactiveBridge) != null;
+        for (ChannelHandler handler : List.of(new HttpRequestEncoder(), client.new Decoder(), client)) {
+            if (isOfReactorNetty) {
+                pipeline.addBefore(NettyPipeline.ReactiveBridge, null, handler);
+            } else {
+                pipeline.addLast(handler);
+            }
+        }
         // An application may respond and close before it has read the request. Then a write fails, and the response is
         // still to be read.
         channel.config().setAutoClose(false).setAutoRead(true);

@@ -1,16 +1,20 @@
 package dev.inlay.app;
 
+import dev.inlay.app.internal.Loops;
 import dev.inlay.internal.http.Verbs;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.time.TimeSource;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.resolver.DefaultAddressResolverGroup;
+import java.io.EOFException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
@@ -21,13 +25,14 @@ import reactor.netty.tcp.TcpClient;
 import reactor.netty.tcp.TcpSslContextSpec;
 
 /**
- * Connections to an application that speaks HTTP/1.1, with or without TLS. Reactor Netty opens them. Its HTTP client is not used, because
- * it needs more CPU time than all else in a call. Thread-safe.
+ * Connections to an application that speaks HTTP/1.1, with or without TLS. Reactor Netty opens the sockets. Its HTTP client is not used,
+ * because it needs more CPU time than all else in a call. Thread-safe.
  */
 final class Http1Connections implements AppConnections {
 
     private final int maxConnections;
     private final @Nullable LoopResources loops;
+    private final @Nullable Supplier<Channel> inProcess;
     private final TimeSource time;
 
     private volatile @Nullable Route route;
@@ -41,6 +46,13 @@ final class Http1Connections implements AppConnections {
 
     /** @param loops null for those that Reactor Netty's clients share */
     Http1Connections(int maxConnections, @Nullable LoopResources loops, TimeSource time) {
+        this(maxConnections, loops, null, time);
+    }
+
+    /** @param inProcess opens a connection without a socket and without an event loop; null for sockets */
+    Http1Connections(
+            int maxConnections, @Nullable LoopResources loops, @Nullable Supplier<Channel> inProcess, TimeSource time) {
+        this.inProcess = inProcess;
         this.maxConnections = maxConnections;
         this.loops = loops;
         this.time = time.uncontrolled();
@@ -65,12 +77,34 @@ final class Http1Connections implements AppConnections {
         Route current = route;
         if (current == null || !current.isFor(target, chosen)) {
             closePool();
-            EventLoopGroup group = chosen.onClient(LoopResources.DEFAULT_NATIVE);
-            current = new Route(
-                    target, chosen, new Http1Pool(target, maxConnections, group, connect(target, chosen), time));
+            current = new Route(target, chosen, newPool(target, chosen));
             route = current;
         }
         return current.pool();
+    }
+
+    private Http1Pool newPool(URI target, LoopResources chosen) {
+        EventLoopGroup group = chosen.onClient(LoopResources.DEFAULT_NATIVE);
+        if (inProcess == null) {
+            return new Http1Pool(target, maxConnections, group::next, false, connect(target, chosen), time);
+        }
+        Supplier<EventLoop> nearest = () -> {
+            EventLoop current = Loops.current();
+            return current == null ? group.next() : current;
+        };
+        return new Http1Pool(target, maxConnections, nearest, true, register(inProcess, nearest), time);
+    }
+
+    /** Opens a connection without a socket, and emits it on its event loop. */
+    private static Mono<Channel> register(Supplier<Channel> inProcess, Supplier<EventLoop> loops) {
+        return Mono.<EventLoop>create(sink -> {
+                    EventLoop loop = loops.get();
+                    if (!Loops.execute(loop, () -> sink.success(loop))) {
+                        sink.error(new EOFException("the runtime has stopped"));
+                    }
+                })
+                // On the loop itself, the registration is complete at once. If it fails, it closes the channel.
+                .map(loop -> loop.register(inProcess.get()).channel());
     }
 
     private static Mono<Channel> connect(URI target, LoopResources loops) {

@@ -5,7 +5,6 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.time.TimeSource;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -29,7 +29,8 @@ final class Http1Pool {
 
     private final URI target;
     private final int maxConnections;
-    private final EventLoopGroup loops;
+    private final Supplier<EventLoop> loops;
+    private final boolean isInProcess;
     private final Mono<Channel> connect;
     private final TimeSource time;
 
@@ -43,13 +44,21 @@ final class Http1Pool {
     private boolean isClosed;
 
     /**
-     * @param loops its {@code next()} is the current loop, if there is one
+     * @param loops returns the current loop, if there is one
+     * @param isInProcess whether the connections are in memory, where a new one costs less than a switch of the thread for each call
      * @param connect opens a connection on the next of these loops
      */
-    Http1Pool(URI target, int maxConnections, EventLoopGroup loops, Mono<Channel> connect, TimeSource time) {
+    Http1Pool(
+            URI target,
+            int maxConnections,
+            Supplier<EventLoop> loops,
+            boolean isInProcess,
+            Mono<Channel> connect,
+            TimeSource time) {
         this.target = target;
         this.maxConnections = maxConnections;
         this.loops = loops;
+        this.isInProcess = isInProcess;
         this.connect = connect;
         this.time = time;
     }
@@ -65,12 +74,14 @@ final class Http1Pool {
 
     /** Finds a connection for a call, or lets it wait for one. */
     void assign(Http1Call call) {
-        EventLoop loop = loops.next();
+        EventLoop loop = loops.get();
         Http1Client client;
         synchronized (this) {
             client = takeIdle(idle.get(loop));
             // An application with one thread would not accept another connection while one is open.
-            client = client == null ? takeAnyIdle() : client;
+            if (client == null && (!isInProcess || open >= maxConnections)) {
+                client = takeAnyIdle();
+            }
             if (client == null && open >= maxConnections) {
                 waiting.put(
                         call, time.scheduler().schedule(() -> giveUp(call), MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS));

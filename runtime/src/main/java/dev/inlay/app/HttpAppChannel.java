@@ -12,6 +12,7 @@ import dev.inlay.message.MethodPath;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -61,6 +62,18 @@ public final class HttpAppChannel implements AppChannel {
      */
     public HttpAppChannel(Supplier<URI> application) {
         this(application, false, null, TimeSource.system());
+    }
+
+    /**
+     * Creates a channel to a web server in this process, which speaks HTTP/1.1 without sockets.
+     *
+     * @param application the address that requests and messages name
+     * @param connections opens a connection that is active and has no event loop yet; it must not block
+     */
+    public HttpAppChannel(URI application, Supplier<Channel> connections) {
+        this.application = () -> application;
+        this.general = new Http1Connections(PoolLimits.MAX_CONNECTIONS, null, connections, TimeSource.system());
+        this.actors = new Http1Connections(MAX_ACTOR_CONNECTIONS, null, connections, TimeSource.system());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.inlay.peer;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.app.internal.Loops;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.message.InvokeRequest;
@@ -63,6 +64,7 @@ public final class PeerTransport {
         return Mono.<Void>fromRunnable(() -> {
                     PeerConnections.loadGrpcExtensions();
                     DetachedThreads.prestart(new PeerEventLoops(loops).servers());
+                    Loops.adopt(new PeerEventLoops(loops).servers());
                 })
                 .subscribeOn(Schedulers.boundedElastic());
     }

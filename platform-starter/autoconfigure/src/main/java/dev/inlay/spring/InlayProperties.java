@@ -398,9 +398,21 @@ public record InlayProperties(
      * @param serve Whether to accept calls from other applications.
      * @param blockTimeout Maximum time that a blocking method of an @InvokeExchange interface waits for the response.
      *     By default, only the timeouts of resiliency policies apply.
+     * @param inMemory Whether calls, events and jobs reach the application's Tomcat through connections in memory instead of sockets.
      */
     public record Invoke(
-            @DefaultValue("true") boolean serve, @Nullable Duration blockTimeout) {}
+            @DefaultValue("true") boolean serve,
+            @Nullable Duration blockTimeout,
+            @DefaultValue("true") boolean inMemory) {
+
+        @ConstructorBinding
+        public Invoke {}
+
+        /** Settings with connections in memory. */
+        public Invoke(boolean serve, @Nullable Duration blockTimeout) {
+            this(serve, blockTimeout, true);
+        }
+    }
 
     /**
      * Settings of actors.

@@ -2,6 +2,7 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.web.RouteHeaderFilter;
 import dev.inlay.spring.internal.web.RouteHeaderInterceptor;
 import dev.inlay.spring.serving.ApplicationWebServer;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.server.reactive.HttpHandler;
@@ -21,8 +23,8 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the {@link AppChannel} that passes calls from other applications to
- * this one: directly to the {@link HttpHandler} in a WebFlux application, over a loopback connection in a servlet
- * application.
+ * this one: directly to the {@link HttpHandler} in a WebFlux application, over a connection to its own web server in a
+ * servlet application.
  */
 @AutoConfiguration(
         before = InlayAutoConfiguration.class,
@@ -61,8 +63,11 @@ public class InlayServingAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        AppChannel inlayAppChannel(ApplicationWebServer server) {
-            return new LoopbackAppChannel(server);
+        AppChannel inlayAppChannel(
+                ApplicationWebServer server, ApplicationContext context, InlayProperties properties) {
+            return properties.invoke().inMemory()
+                    ? new LoopbackAppChannel(server, context)
+                    : new LoopbackAppChannel(server);
         }
     }
 

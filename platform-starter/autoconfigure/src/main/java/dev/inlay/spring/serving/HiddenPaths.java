@@ -46,7 +46,7 @@ public final class HiddenPaths {
 
     private Mono<InvokeResponse> invokeUnlessHidden(AppChannel application, InvokeRequest request) {
         return Mono.defer(() -> {
-            if (request.path().interpretations().stream().noneMatch(this::isHidden)) {
+            if (!isHidden(request)) {
                 return application.invoke(request);
             }
             LOG.debug("Rejected {} /{}: other applications must not call this path", request.verb(), request.method());
@@ -55,13 +55,25 @@ public final class HiddenPaths {
         });
     }
 
-    private boolean isHidden(String path) {
-        String normalized = normalize(path);
-        return paths.stream().anyMatch(each -> normalized.equals(each) || normalized.startsWith(each + "/"));
+    /** Without streams, because every call passes here. */
+    private boolean isHidden(InvokeRequest request) {
+        for (String interpretation : request.path().interpretations()) {
+            String path = normalize(interpretation);
+            for (String hidden : paths) {
+                if (path.startsWith(hidden)
+                        && (path.length() == hidden.length() || path.charAt(hidden.length()) == '/')) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Removes path parameters (";name=value") and empty segments. */
     private static String normalize(String path) {
+        if (path.indexOf(';') < 0 && !path.contains("//") && !path.startsWith("/") && !path.endsWith("/")) {
+            return path;
+        }
         return Arrays.stream(path.split("/"))
                 .map(segment -> segment.indexOf(';') < 0 ? segment : segment.substring(0, segment.indexOf(';')))
                 .filter(segment -> !segment.isEmpty())

@@ -6,23 +6,42 @@ import dev.inlay.app.HttpAppChannel;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Passes requests to a servlet application through a connection to its own web server. */
+/** Passes requests to a servlet application through a connection to its own web server: a socket, or for Tomcat, one in memory. */
 @InternalApi
 public final class LoopbackAppChannel implements AppChannel {
 
-    private static final boolean HAS_SPRING_MVC = ClassUtils.isPresent(
-            "org.springframework.web.servlet.DispatcherServlet", LoopbackAppChannel.class.getClassLoader());
+    private static final boolean HAS_SPRING_MVC = isPresent("org.springframework.web.servlet.DispatcherServlet");
 
-    private final HttpAppChannel http = new HttpAppChannel(this::address);
+    private final Client sockets = new Client(new HttpAppChannel(this::address));
     private final ApplicationWebServer server;
-    private volatile boolean hasResponded;
 
+    /** Null if only sockets are to be used. */
+    private final @Nullable ApplicationContext application;
+
+    private volatile @Nullable Route route;
+
+    /** Creates a channel that uses only sockets. */
     public LoopbackAppChannel(ApplicationWebServer server) {
         this.server = server;
+        this.application = null;
+    }
+
+    /** Creates a channel that uses connections in memory if the web server of the application allows it. */
+    public LoopbackAppChannel(ApplicationWebServer server, ApplicationContext application) {
+        this.server = server;
+        this.application =
+                !NativeDetector.inNativeImage() && isPresent("org.apache.catalina.Lifecycle") ? application : null;
+    }
+
+    private static boolean isPresent(String name) {
+        return ClassUtils.isPresent(name, LoopbackAppChannel.class.getClassLoader());
     }
 
     @Override
@@ -30,7 +49,7 @@ public final class LoopbackAppChannel implements AppChannel {
         URI address = server.address();
         if (address != null && "http".equals(address.getScheme()) && BlockingInitRequest.matches(request)) {
             // Without a response, the usual client tries again and reports the reason.
-            return BlockingInitRequest.send(address, request).switchIfEmpty(Mono.defer(() -> call(request)));
+            return BlockingInitRequest.send(address, request).switchIfEmpty(call(request));
         }
         return call(request);
     }
@@ -40,13 +59,33 @@ public final class LoopbackAppChannel implements AppChannel {
         return HAS_SPRING_MVC;
     }
 
-    /** The first call creates the client and its event loops, for which the caller's event loop must not wait. */
     private Mono<InvokeResponse> call(InvokeRequest request) {
-        return hasResponded
-                ? http.invoke(request)
-                : http.invoke(request)
-                        .subscribeOn(Schedulers.boundedElastic())
-                        .doOnNext(response -> hasResponded = true);
+        return Mono.defer(() -> client().call(request));
+    }
+
+    private Client client() {
+        URI address = server.address();
+        if (application == null || address == null) {
+            return sockets;
+        }
+        Route known = route;
+        Route current = known != null && known.address.equals(address) ? known : routeTo(application, address);
+        // Tomcat decides what a new connection gets while it shuts down.
+        return current.tomcat != null && current.tomcat.isAccepting() ? current.client : sockets;
+    }
+
+    /** A web server that restarts may get another port. Its old connections have ended with it. */
+    private synchronized Route routeTo(ApplicationContext context, URI address) {
+        Route current = route;
+        if (current == null || !current.address.equals(address)) {
+            TomcatConnector tomcat = TomcatConnector.find(context, address);
+            current = new Route(
+                    address,
+                    tomcat,
+                    tomcat == null ? sockets : new Client(new HttpAppChannel(address, tomcat::connect)));
+            route = current;
+        }
+        return current;
     }
 
     private URI address() {
@@ -55,5 +94,26 @@ public final class LoopbackAppChannel implements AppChannel {
             throw new IllegalStateException("the web server of the application has not started");
         }
         return address;
+    }
+
+    private record Route(URI address, @Nullable TomcatConnector tomcat, Client client) {}
+
+    /** The first call creates the event loops of the client, for which the caller's event loop must not wait. */
+    private static final class Client {
+
+        private final HttpAppChannel http;
+        private volatile boolean hasResponded;
+
+        Client(HttpAppChannel http) {
+            this.http = http;
+        }
+
+        Mono<InvokeResponse> call(InvokeRequest request) {
+            return hasResponded
+                    ? http.invoke(request)
+                    : http.invoke(request)
+                            .subscribeOn(Schedulers.boundedElastic())
+                            .doOnNext(response -> hasResponded = true);
+        }
     }
 }

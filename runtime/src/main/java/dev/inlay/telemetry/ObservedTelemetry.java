@@ -84,9 +84,6 @@ public final class ObservedTelemetry implements Telemetry {
     @Override
     public <T> Mono<T> observeComponent(
             ComponentObservation observation, String component, String operation, Supplier<Mono<T>> call) {
-        if (registry.isNoop()) {
-            return Mono.defer(call);
-        }
         ComponentConvention convention = componentConventions.computeIfAbsent(observation, ComponentConvention::new);
         return Mono.deferContextual(view -> {
             var context = new ComponentObservationContext(observation, component, operation);
@@ -153,9 +150,6 @@ public final class ObservedTelemetry implements Telemetry {
             Function<InvokeRequest, Mono<InvokeResponse>> call) {
         if (isOfWorkflows(actorType)) {
             return call.apply(request);
-        }
-        if (registry.isNoop()) {
-            return Mono.defer(() -> call.apply(request));
         }
         return Mono.deferContextual(view -> {
             var context = new ActorClientObservationContext(actorType, actorId, request, parent(view) != null);

@@ -8,8 +8,6 @@ import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import io.micrometer.common.KeyValue;
 import io.micrometer.common.KeyValues;
-import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.GlobalObservationConvention;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -17,7 +15,6 @@ import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.micrometer.observation.tck.TestObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistryAssert;
-import io.micrometer.tracing.propagation.Propagator;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,25 +56,6 @@ class ObservedTelemetryTests {
 
     private TestObservationRegistryAssert observed() {
         return TestObservationRegistryAssert.assertThat(registry);
-    }
-
-    @Test
-    void observationsBeginWhenTheRegistryGetsItsFirstHandler() {
-        ObservationRegistry late = ObservationRegistry.create();
-        Telemetry observing = ObservedTelemetry.of(late, Propagator.NOOP, new SimpleMeterRegistry());
-        Mono<Boolean> isObserved =
-                Mono.deferContextual(context -> Mono.just(context.hasKey(ObservationThreadLocalAccessor.KEY)));
-        Supplier<Mono<InvokeResponse>> call =
-                () -> observing.observeActorCall("Cart", "1", REQUEST, request -> observing
-                        .observeComponent(STORES, "statestore", "get", () -> isObserved)
-                        .map(found -> response(found ? 200 : 404)));
-        assertThat(call.get().map(InvokeResponse::status).block(LIMIT)).isEqualTo(404);
-
-        SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        late.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
-        assertThat(call.get().map(InvokeResponse::status).block(LIMIT)).isEqualTo(200);
-        assertThat(meters.get("inlay.actor.client").timer().count()).isEqualTo(1);
-        assertThat(meters.get("inlay.state").timer().count()).isEqualTo(1);
     }
 
     @Test

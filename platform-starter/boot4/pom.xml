@@ -16,51 +16,56 @@
     <spring-boot.version>${spring-boot4.version}</spring-boot.version>
   </properties>
 
-  <!-- Not WebFlux: Spring Boot would make a web application of any that has it. -->
+  <!--
+    Not WebFlux: Spring Boot would make a web application of any that has it.
+
+    Classes are looked for in the order of the jars. So the few jars that give a start most of its classes come before the runtime's
+    many libraries, which inlay-component-pluggable brings: Actuator, Reactor and Netty by way of Lettuce, and Resilience4j.
+  -->
   <dependencies>
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-spring-boot4-starter-slim</artifactId>
-    </dependency>
-    <!-- Components written for Dapr that run as processes of their own. -->
-    <dependency>
-      <groupId>dev.inlay</groupId>
-      <artifactId>inlay-component-pluggable</artifactId>
-    </dependency>
-    <!-- Used only if it is selected as the name resolver. -->
-    <dependency>
-      <groupId>dev.inlay</groupId>
-      <artifactId>inlay-component-mdns</artifactId>
     </dependency>
     <!-- The annotations of controllers and of @InvokeExchange interfaces. It has no web server. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
     </dependency>
+    <!-- Health and metrics. Which bridge for traces an application has is for itself to decide; two do not go together. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
     <!-- The client of state.redis. -->
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
+    </dependency>
+    <!-- Circuit breakers and retries in Actuator. -->
+    <dependency>
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-spring-boot4</artifactId>
+    </dependency>
+    <!-- Components written for Dapr that run as processes of their own. -->
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-pluggable</artifactId>
     </dependency>
     <!-- For inlay.cluster.store=postgresql. DriverImportFilter keeps its R2DBC driver from changing the application. -->
     <dependency>
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-component-postgres</artifactId>
     </dependency>
+    <!-- Used only if it is selected as the name resolver. -->
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-component-mdns</artifactId>
+    </dependency>
     <!-- Conditions in manifests. -->
     <dependency>
       <groupId>org.projectnessie.cel</groupId>
       <artifactId>cel-standalone</artifactId>
-    </dependency>
-    <!-- Health and metrics. Which bridge for traces an application has is for itself to decide; two do not go together. -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
-    </dependency>
-    <!-- Circuit breakers and retries in Actuator. -->
-    <dependency>
-      <groupId>io.github.resilience4j</groupId>
-      <artifactId>resilience4j-spring-boot4</artifactId>
     </dependency>
   </dependencies>
 </project>

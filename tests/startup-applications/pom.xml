@@ -20,6 +20,7 @@
   <modules>
     <module>plain</module>
     <module>slim</module>
+    <module>complete</module>
   </modules>
 
   <build>
@@ -53,7 +54,6 @@
       <!-- Only the benchmark needs the other applications, and executable jars. -->
       <id>bench</id>
       <modules>
-        <module>complete</module>
         <module>plain-boot4</module>
         <module>slim-boot4</module>
       </modules>

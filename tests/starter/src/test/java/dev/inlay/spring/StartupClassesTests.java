@@ -12,12 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
 
 /** The time of a start grows with the classes that it loads, and unlike the time, their number is the same on a busy machine. */
@@ -33,14 +38,34 @@ class StartupClassesTests {
     private static final Pattern LOADED_PACKAGE =
             Pattern.compile("] (?!(?:javax?|jdk|sun|com\\.sun)\\.)(\\w+(?:\\.[a-z]\\w*){0,2})\\.\\S+ source: ");
 
-    @Test
-    void theSlimStarterKeepsItsBudgetOfClasses(@TempDir Path folder) throws IOException {
-        Map<String, Long> added;
-        try (Application plain = Application.start("plain", folder);
-                Application slim = Application.start("slim", folder)) {
-            added = slim.classesByPackage();
-            plain.classesByPackage().forEach((name, count) -> added.merge(name, -count, Long::sum));
+    private static final Pattern VERIFIED_CLASS =
+            Pattern.compile("Start class verification for: (?!(?:javax?|jdk|sun|com\\.sun)\\.)(\\S+)");
+
+    /** The share of the classes of a start that a list must have, and the share of a list that the start must need. */
+    private static final double MIN_AGREEMENT = 0.7;
+
+    private static final Path STARTERS = Path.of("../../platform-starter");
+
+    private static Start plain;
+    private static Start slim;
+    private static Start complete;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        try (Application withoutStarter = Application.start("plain", folder);
+                Application withSlim = Application.start("slim", folder)) {
+            plain = withoutStarter.awaitStart();
+            slim = withSlim.awaitStart();
         }
+        try (Application withComplete = Application.start("complete", folder)) {
+            complete = withComplete.awaitStart();
+        }
+    }
+
+    @Test
+    void theSlimStarterKeepsItsBudgetOfClasses() {
+        Map<String, Long> added = slim.classesByPackage();
+        plain.classesByPackage().forEach((name, count) -> added.merge(name, -count, Long::sum));
         added.values().removeIf(count -> count == 0);
 
         assertThat(added).containsKey("dev.inlay.peer");
@@ -53,11 +78,96 @@ class StartupClassesTests {
                 .isLessThanOrEqualTo(BUDGET);
     }
 
+    /** Both generations of Spring Boot share this list, so it has no class of Spring. */
+    @Test
+    void theClassesThatTheSlimStarterAddsAreListedForPreloading() throws IOException {
+        List<String> added = slim.verifiedBeyond(plain).stream()
+                .filter(name -> !name.startsWith("org.springframework."))
+                .toList();
+
+        checkList(
+                STARTERS.resolve("autoconfigure/src/main/resources/META-INF/inlay/startup-classes"), added, IS_BOOT_3);
+    }
+
+    @Test
+    void theClassesThatTheCompleteStarterAddsAreListedForPreloading() throws IOException {
+        Path starter = STARTERS.resolve(IS_BOOT_3 ? "boot3" : "boot4");
+
+        checkList(
+                starter.resolve("src/main/resources/META-INF/inlay/startup-classes-complete"),
+                complete.verifiedBeyond(slim),
+                true);
+    }
+
+    private static void checkList(Path file, List<String> needed, boolean mayRewrite) throws IOException {
+        if (mayRewrite && Boolean.getBoolean("inlay.rewrite")) {
+            Files.writeString(
+                    file,
+                    "# For ClassPreloadListener. StartupClassesTests writes this file.\n" + String.join("\n", needed)
+                            + "\n");
+        }
+        Set<String> listed = Files.readAllLines(file).stream()
+                .filter(line -> !line.startsWith("#"))
+                .collect(Collectors.toSet());
+
+        assertThat(needed).isNotEmpty();
+        assertThat((double) needed.stream().filter(listed::contains).count())
+                .as(
+                        "Classes that are among the %d of a start and the %d of %s. To write the file, run this test with -Dinlay.rewrite=true.",
+                        needed.size(), listed.size(), file)
+                .isGreaterThanOrEqualTo(MIN_AGREEMENT * Math.max(needed.size(), listed.size()));
+    }
+
+    /** Each class is looked for in all jars before its own. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"spring-boot-actuator-autoconfigure", "reactor-core", "netty-common", "resilience4j-spring6"})
+    void aJarWithManyClassesOfAStartPrecedesTheLibrariesOfTheRuntime(String artifact) throws IOException {
+        String classPath = Application.libraries("complete");
+
+        assertThat(classPath)
+                .containsSubsequence(File.separator + artifact + "-", File.separator + "dapr-sdk-autogen-");
+    }
+
+    /** The JVM's log of the classes that a start has loaded and verified. */
+    private record Start(String log) {
+
+        Map<String, Long> classesByPackage() {
+            return LOADED_PACKAGE
+                    .matcher(log)
+                    .results()
+                    .collect(Collectors.groupingBy(match -> match.group(1), TreeMap::new, Collectors.counting()));
+        }
+
+        /** In the order of their first use. */
+        List<String> verifiedBeyond(Start other) {
+            Set<String> shared = other.verified().collect(Collectors.toSet());
+            return verified().filter(name -> !shared.contains(name)).toList();
+        }
+
+        /** Without lambdas and proxies, which no jar has. */
+        private Stream<String> verified() {
+            return VERIFIED_CLASS
+                    .matcher(log)
+                    .results()
+                    .map(match -> match.group(1))
+                    .filter(name -> !name.contains("$$") && !name.contains("$Proxy") && !name.contains("/"))
+                    .distinct();
+        }
+    }
+
     /** An application of {@code tests/startup-applications} in a JVM of its own. */
     private record Application(ChildProcess process, int port, Path classLog) implements AutoCloseable {
 
+        private static Path built(String name) {
+            return Path.of("../startup-applications", name, "target", IS_BOOT_3 ? "" : "boot4");
+        }
+
+        static String libraries(String name) throws IOException {
+            return Files.readString(built(name).resolve("runtime.classpath"));
+        }
+
         static Application start(String name, Path folder) throws IOException {
-            Path built = Path.of("../startup-applications", name, "target", IS_BOOT_3 ? "" : "boot4");
             Path home = Files.createDirectory(folder.resolve(name));
             Path classLog = home.resolve("classes.log");
             int port = FreePorts.find();
@@ -65,18 +175,18 @@ class StartupClassesTests {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+UseSerialGC",
-                    "-Xlog:class+load:file=" + classLog,
+                    "-Xlog:class+load,class+init:file=" + classLog + "::filecount=0",
                     "-Duser.home=" + home,
                     "-cp",
-                    built.resolve("classes").toAbsolutePath()
-                            + File.pathSeparator
-                            + Files.readString(built.resolve("runtime.classpath")),
+                    built(name).resolve("classes").toAbsolutePath() + File.pathSeparator + libraries(name),
                     "dev.inlay.benchmarks.startup.StartupApplication",
                     "--server.address=127.0.0.1",
                     "--server.port=" + port,
                     // A port that the system chooses may have belonged to another test, whose clients would load
                     // classes here.
                     "--inlay.internal-grpc-port=" + FreePorts.find(),
+                    // Otherwise a class would be in the log only because it is in a list.
+                    "--spring.backgroundpreinitializer.ignore=true",
                     "--logging.level.org.springframework.boot.availability=debug");
             return new Application(
                     ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve("output.log")),
@@ -84,17 +194,14 @@ class StartupClassesTests {
                     classLog);
         }
 
-        /** Counts when the application is ready and has responded to a request. */
-        Map<String, Long> classesByPackage() throws IOException {
+        /** Waits until the application is ready and has responded to a request. */
+        Start awaitStart() throws IOException {
             process.awaitReady(() -> process.lines().stream().anyMatch(line -> line.endsWith("ACCEPTING_TRAFFIC")));
             try (InputStream response =
                     URI.create("http://127.0.0.1:" + port + "/").toURL().openStream()) {
                 assertThat(response).hasContent("ready");
             }
-            return LOADED_PACKAGE
-                    .matcher(Files.readString(classLog))
-                    .results()
-                    .collect(Collectors.groupingBy(match -> match.group(1), TreeMap::new, Collectors.counting()));
+            return new Start(Files.readString(classLog));
         }
 
         @Override

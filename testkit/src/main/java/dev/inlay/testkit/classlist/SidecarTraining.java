@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Records the classes that the sidecar loads: alone, in Kubernetes mode, and as two instances whose applications keep state and
- * call each other by mutual TLS. The build runs it on the packaged jar.
+ * call each other with mutual TLS and tracing. The build runs it on the packaged jar.
  */
 @InternalApi
 public final class SidecarTraining {
@@ -40,6 +40,10 @@ public final class SidecarTraining {
             metadata:
               name: training
             spec:
+              tracing:
+                samplingRate: "1"
+                zipkin:
+                  endpointAddress: "http://127.0.0.1:%d/spans"
               nameResolution:
                 component: sqlite
                 version: v1
@@ -106,17 +110,18 @@ public final class SidecarTraining {
     private void runWithRequests() throws IOException {
         try (FakeRedis redis = new FakeRedis();
                 EchoApplication application = new EchoApplication();
-                Daprd callee = withStores(CALLEE, redis)
+                Daprd callee = withStores(CALLEE, redis, application)
                         .appPort(application.address().getPort())
                         .start(folder(CALLEE));
-                Daprd caller = withStores("caller", redis).metrics().start(folder("caller"))) {
+                Daprd caller =
+                        withStores("caller", redis, application).metrics().start(folder("caller"))) {
             new CommonRequests(caller, STORES, callee.appId()).send();
         }
     }
 
-    private Daprd.Builder withStores(String appId, FakeRedis redis) {
+    private Daprd.Builder withStores(String appId, FakeRedis redis, EchoApplication collector) {
         return sidecarWithMutualTls(appId)
-                .configuration(CONFIGURATION.formatted(folder.resolve("names.db")))
+                .configuration(CONFIGURATION.formatted(collector.address().getPort(), folder.resolve("names.db")))
                 .resource(STORE.formatted("memory", "in-memory", "actorStateStore", "false"))
                 .resource(STORE.formatted("file", "sqlite", "connectionString", folder.resolve(appId + ".db")))
                 .resource(STORE.formatted("redis", "redis", "redisHost", "127.0.0.1:" + redis.port()));

@@ -54,6 +54,7 @@ final class KeyBacklogs {
             Comparator.<Backlog>comparingLong(backlog -> backlog.due).thenComparing(backlog -> backlog.shelf));
     private Sinks.Empty<Void> scheduleChange = Sinks.empty();
     private long bytes;
+    private volatile boolean isChecked;
     private volatile boolean isDenied;
 
     private static final class Backlog {
@@ -97,9 +98,17 @@ final class KeyBacklogs {
         this.origin = time.nanoTime();
     }
 
-    /** Must complete before the first event is read. Where Redis denies shelves, the events of all keys wait in the engine. */
-    Mono<Void> open() {
-        return consumer.canShelve().doOnNext(can -> isDenied = !can).then();
+    /** Asks before the first event with a key. Where Redis denies shelves, the events of all keys wait in the engine. */
+    private Mono<Void> checkPermissions() {
+        return isChecked
+                ? Mono.empty()
+                : consumer.canShelve()
+                        .retryWhen(retry)
+                        .doOnNext(can -> {
+                            isDenied = !can;
+                            isChecked = true;
+                        })
+                        .then();
     }
 
     /** Whether the key has a backlog, or there can be another one. */
@@ -109,7 +118,7 @@ final class KeyBacklogs {
 
     /** Gives events to the engine, or puts them on the shelves of their keys. */
     Mono<Void> route(List<StreamEvent> events) {
-        return moves.run(0, Mono.defer(() -> {
+        return moves.run(0, checkPermissions().then(Mono.defer(() -> {
             if (backlogs.isEmpty() && engine.blocked() == 0) {
                 engine.addAll(events);
                 return Mono.empty();
@@ -129,7 +138,7 @@ final class KeyBacklogs {
             return Flux.fromIterable(shelved.entrySet())
                     .flatMap(ids -> consumer.shelve(ids.getKey(), ids.getValue(), retry))
                     .then();
-        }));
+        })));
     }
 
     /** Takes events of a key back from the engine. */

@@ -34,6 +34,7 @@ final class RedisBroker implements MessageBroker {
     private final @Nullable ClientResources shared;
     private final RedisFailures failures;
     private final MessageFormat format;
+    private final StreamReaders readers;
 
     private final Sinks.Empty<Void> closing = Sinks.empty();
 
@@ -57,6 +58,7 @@ final class RedisBroker implements MessageBroker {
         this.shared = shared;
         this.failures = new RedisFailures(context.displayName(), connection);
         this.format = new MessageFormat(context.json());
+        this.readers = new StreamReaders(connection, context.time());
     }
 
     @Override
@@ -150,14 +152,9 @@ final class RedisBroker implements MessageBroker {
                     Sinks.Empty<Void> end = Sinks.empty();
                     Mono<Void> ended = end.asMono();
                     return Mono.usingWhen(
-                            group.link().openAnother(connection).map(reader -> {
+                            readers.open(group).map(reader -> {
                                 subscriptions.add(ended);
-                                return new StreamConsumer(
-                                        group,
-                                        reader,
-                                        settings,
-                                        connection.timing().command(),
-                                        context.time());
+                                return new StreamConsumer(group, reader, settings, context.time());
                             }),
                             consumer ->
                                     consume(group, consumer, request, handler).takeUntilOther(closing.asMono()),

@@ -4,11 +4,15 @@ import dev.inlay.component.redis.RedisConnectionSettings.Cluster;
 import dev.inlay.component.redis.RedisConnectionSettings.Sentinel;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.Consumer;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.ScanArgs;
 import io.lettuce.core.ScanStream;
+import io.lettuce.core.StreamMessage;
 import io.lettuce.core.UnblockType;
+import io.lettuce.core.XReadArgs;
+import io.lettuce.core.XReadArgs.StreamOffset;
 import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisServerAsyncCommands;
@@ -350,10 +354,19 @@ final class RedisConnection {
         return connection instanceof StatefulRedisConnection ? call(RedisServerAsyncCommands::clientId) : Mono.empty();
     }
 
-    /** Lets the blocking command of another connection return without a result. */
-    Mono<Void> unblock(long clientId) {
+    /** Lets the blocking command of another connection return without a result. False if that connection has none. */
+    Mono<Boolean> unblock(long clientId) {
         return call(commands -> commands.clientUnblock(clientId, UnblockType.TIMEOUT))
-                .then();
+                .map(unblocked -> unblocked > 0);
+    }
+
+    /** Sends {@code XREADGROUP}. */
+    @SuppressWarnings("unchecked") // Lettuce takes the streams as generic varargs.
+    CompletableFuture<List<StreamMessage<String, byte[]>>> readGroup(
+            Consumer<String> consumer, XReadArgs arguments, List<StreamOffset<String>> streams) {
+        return commands()
+                .xreadgroup(consumer, arguments, (StreamOffset<String>[]) streams.toArray(new StreamOffset<?>[0]))
+                .toCompletableFuture();
     }
 
     /** Goes through all keys, of a cluster those of all nodes. A key can come twice. */

@@ -140,6 +140,17 @@ final class RedisFailures {
         return reply.startsWith("NOPERM") || reply.startsWith("ERR unknown command");
     }
 
+    /** Whether the server has rejected a command, and will do so again. */
+    static boolean isRefusal(Throwable error) {
+        return error instanceof RedisCommandExecutionException && !isTemporary(error);
+    }
+
+    /** Whether a read has failed because a stream or its group was deleted. Redis 7 also ends a blocking read for that. */
+    static boolean isGroupGone(Throwable error) {
+        String reply = reply(error);
+        return reply.startsWith("NOGROUP") || reply.startsWith("UNBLOCKED");
+    }
+
     /** Whether the user may run a script, but not one of its commands. The words depend on the version of the server. */
     static boolean isDeniedInScript(Throwable error) {
         String reply = reply(error);

@@ -1,17 +1,13 @@
 package dev.inlay.component.redis;
 
 import dev.inlay.time.TimeSource;
-import io.lettuce.core.Consumer;
 import io.lettuce.core.StreamMessage;
-import io.lettuce.core.XReadArgs;
-import io.lettuce.core.XReadArgs.StreamOffset;
 import io.lettuce.core.models.stream.PendingMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,18 +26,14 @@ import reactor.util.retry.Retry;
  */
 final class StreamConsumer {
 
-    /** Dapr's longest blocking read. */
-    private static final Duration MAX_BLOCK = Duration.ofSeconds(3);
-
     /** A consumer without pending messages that has not read for so long has crashed. */
     private static final Duration UNUSED = Duration.ofHours(1);
 
     private final ConsumerGroup group;
     private final String name;
     private final Lease lease;
-    private final RedisConnection reader;
+    private final StreamReader reader;
     private final StreamSettings settings;
-    private final Duration block;
     private final TimeSource time;
 
     private final Set<String> unfinished = ConcurrentHashMap.newKeySet();
@@ -57,31 +49,19 @@ final class StreamConsumer {
     /** Whether there may be messages of this consumer that it has not received. */
     private volatile boolean isCatchingUp = true;
 
+    private volatile boolean hasTakenOverAll;
+    private volatile boolean hasSearched;
     private volatile String lastReceived = "0";
-    private volatile long readerId;
     private volatile long interruptedAt;
 
-    /** @param reader a connection for this consumer alone */
-    StreamConsumer(
-            ConsumerGroup group,
-            RedisConnection reader,
-            StreamSettings settings,
-            Duration replyLimit,
-            TimeSource time) {
+    StreamConsumer(ConsumerGroup group, StreamReader reader, StreamSettings settings, TimeSource time) {
         this.group = group;
-        this.name = group.name() + "-" + UUID.randomUUID();
+        this.name = reader.consumer();
         this.lease = new Lease(group, name, settings.lease(), time);
         this.reader = reader;
         this.settings = settings;
-        this.block = blockingTime(replyLimit);
         this.time = time;
         this.interruptedAt = time.nanoTime() - settings.redeliverInterval().toNanos();
-    }
-
-    /** A read must end well before the connection counts as broken. */
-    private static Duration blockingTime(Duration replyLimit) {
-        Duration half = replyLimit.dividedBy(2);
-        return half.toMillis() > 0 && half.compareTo(MAX_BLOCK) < 0 ? half : MAX_BLOCK;
     }
 
     /**
@@ -96,9 +76,17 @@ final class StreamConsumer {
                 .flatMap(taken -> Mono.firstWithSignal(takeOverAll().then(work), lease.keep()));
     }
 
+    /** Creates the group. Never fails, because {@link #read} tries again. */
+    Mono<Void> join() {
+        return group.create()
+                // Otherwise its name is new, so it has no pending messages.
+                .doOnSuccess(created -> isCatchingUp = hasTakenOverAll)
+                .onErrorComplete();
+    }
+
     /** Waits for the next messages, in order. Returns none if none came for some time. */
     Mono<List<StreamMessage<String, byte[]>>> read(int count) {
-        return Mono.defer(() -> isCatchingUp ? catchUp(count) : receive(">", count, block))
+        return Mono.defer(() -> isCatchingUp ? catchUp(count) : receive(reader.readNew(count)))
                 .doOnError(error -> {
                     isCatchingUp = true;
                     interruptedAt = time.nanoTime();
@@ -106,27 +94,20 @@ final class StreamConsumer {
     }
 
     private Mono<List<StreamMessage<String, byte[]>>> catchUp(int count) {
-        return group.create()
-                .then(Mono.defer(this::keepUnfinished))
-                .then(reader.clientId().doOnNext(id -> readerId = id).onErrorComplete())
-                .then(Mono.defer(() -> receivePending(count)));
+        return group.create().then(Mono.defer(this::keepUnfinished)).then(Mono.defer(() -> receivePending(count)));
     }
 
     private Mono<List<StreamMessage<String, byte[]>>> receivePending(int count) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         readingPending = ended;
-        return Mono.defer(() -> receive(lastReceived, count, Duration.ZERO)).doFinally(signal -> ended.complete(null));
+        return Mono.defer(() -> receive(reader.readPending(lastReceived, count)))
+                .doFinally(signal -> ended.complete(null));
     }
 
-    private Mono<List<StreamMessage<String, byte[]>>> receive(String after, int count, Duration limit) {
-        XReadArgs arguments = new XReadArgs().count(count);
-        if (!limit.isZero()) {
-            arguments.block(limit);
-        }
-        CompletableFuture<Signal<List<StreamMessage<String, byte[]>>>> read = reader.commands()
-                .xreadgroup(Consumer.from(group.name(), name), arguments, StreamOffset.from(group.topic(), after))
-                .toCompletableFuture()
-                .handle((messages, error) -> error == null ? Signal.next(received(messages)) : Signal.error(error));
+    private Mono<List<StreamMessage<String, byte[]>>> receive(
+            CompletableFuture<List<StreamMessage<String, byte[]>>> reply) {
+        CompletableFuture<Signal<List<StreamMessage<String, byte[]>>>> read = reply.handle(
+                (messages, error) -> error == null ? Signal.next(received(messages)) : Signal.error(error));
         reading = read;
         return Mono.fromFuture(read, true)
                 .<List<StreamMessage<String, byte[]>>>dematerialize()
@@ -174,11 +155,14 @@ final class StreamConsumer {
     /** The ids of the messages that nobody has worked on since {@code processingTimeout}, in pages. */
     Flux<List<String>> silent() {
         // After a restart of Redis, the others must be able to say first what they work on.
-        return time.since(interruptedAt).compareTo(settings.redeliverInterval()) < 0
-                ? Flux.empty()
-                : group.pending()
-                        .map(this::silent)
-                        .concatWith(group.clean(UNUSED).then(Mono.empty()));
+        if (time.since(interruptedAt).compareTo(settings.redeliverInterval()) < 0) {
+            return Flux.empty();
+        }
+        Flux<List<String>> pages = group.pending().map(this::silent);
+        // Cleaning is not urgent, so it does not add to the start.
+        boolean cleans = hasSearched;
+        hasSearched = true;
+        return cleans ? pages.concatWith(group.clean(UNUSED).then(Mono.empty())) : pages;
     }
 
     private List<String> silent(List<PendingMessage> pending) {
@@ -219,12 +203,12 @@ final class StreamConsumer {
         return shelf;
     }
 
-    /** False if Redis denies the commands that shelves need. */
+    /** False if Redis denies the commands that shelves need. Fails if Redis is not available. */
     Mono<Boolean> canShelve() {
         // No message has this id, so nothing is claimed.
         return Flux.just(group.pendingOf(name, 1), group.claim(name, List.of("0-0"), Duration.ZERO))
-                .concatMap(command ->
-                        command.thenReturn(false).onErrorResume(error -> Mono.just(RedisFailures.isDenied(error))))
+                .concatMap(command -> command.thenReturn(false)
+                        .onErrorResume(RedisFailures::isRefusal, error -> Mono.just(RedisFailures.isDenied(error))))
                 .all(isDenied -> !isDenied);
     }
 
@@ -270,6 +254,7 @@ final class StreamConsumer {
 
     /** Lets {@link #read} return the pending messages of the group before all others. */
     private Mono<Void> takeOverAll() {
+        hasTakenOverAll = true;
         return group.create()
                 .thenMany(group.pending())
                 .concatMap(page -> group.claim(
@@ -329,7 +314,7 @@ final class StreamConsumer {
 
     /** Lets a blocking read return immediately. */
     Mono<Void> wake() {
-        return group.link().unblock(readerId).onErrorComplete();
+        return reader.wake();
     }
 
     /** Gives all messages back, so that others can take them over immediately. */

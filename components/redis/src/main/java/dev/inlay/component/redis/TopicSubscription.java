@@ -43,6 +43,10 @@ final class TopicSubscription implements EventSource<StreamEvent> {
     private final boolean hasOwnBackoff;
     private final Batcher<String> acknowledgements;
     private final Sinks.Empty<Void> end = Sinks.empty();
+
+    /** New messages wait for the first page of those that an earlier subscriber has left, so that they do not overtake them. */
+    private final Sinks.Empty<Void> firstTakeOver = Sinks.empty();
+
     private final TimeSource time;
     private final MessageFormat format;
     private volatile boolean isStopping;
@@ -87,8 +91,10 @@ final class TopicSubscription implements EventSource<StreamEvent> {
     Mono<Void> run() {
         Mono<Void> earlier = Mono.when(redeliveredMessages(), engine.whileRoom(backlogs.readNext()))
                 .takeUntilOther(request.stop());
-        Mono<Void> reading =
-                backlogs.open().then(Mono.when(newMessages(), earlier)).doOnSuccess(done -> engine.drain());
+        Mono<Void> reading = consumer.join()
+                .takeUntilOther(request.stop())
+                .then(Mono.when(newMessages(), earlier))
+                .doOnSuccess(done -> engine.drain());
         return Mono.using(
                 () -> request.stop().subscribe(done -> {}, error -> {}, this::stop),
                 stopping -> Mono.when(engine.run(), reading)
@@ -111,18 +117,22 @@ final class TopicSubscription implements EventSource<StreamEvent> {
                 .retryWhen(pauses().filter(error -> !isStopping))
                 .onErrorComplete(error -> isStopping)
                 .flatMap(this::deliver);
-        return engine.whenRoom()
+        Mono<Void> pages = engine.whenRoom()
                 .takeUntilOther(request.stop())
                 .then(page)
                 .repeat(() -> !isStopping)
                 .then();
+        return settings.redelivers()
+                ? firstTakeOver.asMono().takeUntilOther(request.stop()).then(pages)
+                : pages;
     }
 
     private Mono<Void> redeliveredMessages() {
         return settings.redelivers()
                 ? Flux.defer(consumer::silent)
-                        .concatMap(this::takeOver, 1)
+                        .concatMap(ids -> takeOver(ids).doOnTerminate(firstTakeOver::tryEmitEmpty), 1)
                         .onErrorComplete()
+                        .doOnComplete(firstTakeOver::tryEmitEmpty)
                         .then(Mono.delay(settings.redeliverInterval(), time.scheduler()))
                         .repeat()
                         .then()

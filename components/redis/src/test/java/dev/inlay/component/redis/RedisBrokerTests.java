@@ -180,6 +180,16 @@ class RedisBrokerTests {
     }
 
     @Test
+    void new_messages_do_not_overtake_those_that_were_left_pending() {
+        leavePending("1", "2");
+        age(Duration.ofHours(1));
+        publish("3");
+        try (BrokerClient client = BrokerClient.open(redis().address()).subscribe(topic)) {
+            eventually(() -> assertThat(client.received).containsExactly("1", "2", "3"));
+        }
+    }
+
+    @Test
     void messages_that_failed_are_delivered_to_the_next_subscriber_at_once() {
         String[] patient = {"processingTimeout", "1h"};
         try (BrokerClient first = BrokerClient.open(redis().address(), patient);

@@ -7,6 +7,8 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
@@ -16,6 +18,8 @@ import reactor.core.scheduler.Schedulers;
 /** Passes requests to a servlet application through a connection to its own web server: a socket, or for Tomcat, one in memory. */
 @InternalApi
 public final class LoopbackAppChannel implements AppChannel {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LoopbackAppChannel.class);
 
     private static final boolean HAS_SPRING_MVC = isPresent("org.springframework.web.servlet.DispatcherServlet");
 
@@ -60,16 +64,23 @@ public final class LoopbackAppChannel implements AppChannel {
     }
 
     private Mono<InvokeResponse> call(InvokeRequest request) {
-        return Mono.defer(() -> client().call(request));
+        return Mono.defer(() -> {
+            URI address = server.address();
+            ApplicationContext context = application;
+            if (context == null || address == null) {
+                return sockets.call(request);
+            }
+            Route known = route;
+            if (known != null && known.address.equals(address)) {
+                return clientOf(known).call(request);
+            }
+            // The search for a route reads files.
+            return Mono.defer(() -> clientOf(routeTo(context, address)).call(request))
+                    .subscribeOn(Schedulers.boundedElastic());
+        });
     }
 
-    private Client client() {
-        URI address = server.address();
-        if (application == null || address == null) {
-            return sockets;
-        }
-        Route known = route;
-        Route current = known != null && known.address.equals(address) ? known : routeTo(application, address);
+    private Client clientOf(Route current) {
         // Tomcat decides what a new connection gets while it shuts down.
         return current.tomcat != null && current.tomcat.isAccepting() ? current.client : sockets;
     }
@@ -78,7 +89,7 @@ public final class LoopbackAppChannel implements AppChannel {
     private synchronized Route routeTo(ApplicationContext context, URI address) {
         Route current = route;
         if (current == null || !current.address.equals(address)) {
-            TomcatConnector tomcat = TomcatConnector.find(context, address);
+            TomcatConnector tomcat = findTomcat(context, address);
             current = new Route(
                     address,
                     tomcat,
@@ -86,6 +97,15 @@ public final class LoopbackAppChannel implements AppChannel {
             route = current;
         }
         return current;
+    }
+
+    private static @Nullable TomcatConnector findTomcat(ApplicationContext context, URI address) {
+        try {
+            return TomcatConnector.find(context, address);
+        } catch (LinkageError e) {
+            LOG.debug("Calls reach the web server through sockets: this Tomcat has other classes than expected", e);
+            return null;
+        }
     }
 
     private URI address() {

@@ -3,6 +3,7 @@ package dev.inlay.spring.serving;
 import io.netty.channel.Channel;
 import io.netty.util.NetUtil;
 import jakarta.servlet.ServletContext;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -10,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,8 +38,8 @@ final class TomcatConnector {
 
     private static final Logger LOG = LoggerFactory.getLogger(TomcatConnector.class);
 
-    /** {@link TomcatSocket} extends classes that are not API, and is tested with these lines of Tomcat. */
-    private static final List<String> VERSIONS = List.of("10.1.", "11.0.");
+    /** {@link TomcatSocket} extends classes that are not API, and is tested with these lines of Tomcat, from these patches. */
+    private static final Map<String, Integer> OLDEST_PATCHES = Map.of("10.1", 25, "11.0", 0);
 
     /** Tomcat's default. It does not count connections in memory, so a lower limit needs sockets. */
     private static final int USUAL_MAX_CONNECTIONS = 8192;
@@ -63,7 +65,11 @@ final class TomcatConnector {
                 : host;
     }
 
-    /** The connector that listens at an address. Null if there is none, or if it would treat a socket differently. */
+    /**
+     * The connector that listens at an address. Null if there is none, or if it would treat a socket differently. This reads files.
+     *
+     * @throws LinkageError if this class itself does not fit the Tomcat that is present
+     */
     static @Nullable TomcatConnector find(ApplicationContext application, URI address) {
         try {
             List<Connector> connectors = connectorsOf(application)
@@ -74,6 +80,8 @@ final class TomcatConnector {
                 LOG.debug("Calls reach the web server through sockets: it is not a Tomcat with a usual connector");
                 return null;
             }
+            TomcatLinkage.check(TomcatSocket.class);
+            TomcatLinkage.check(TomcatConnector.class);
             TomcatConnector found = new TomcatConnector(endpoint, address);
             connectors.get(0).addLifecycleListener(event -> {
                 if (Lifecycle.BEFORE_STOP_EVENT.equals(event.getType())) {
@@ -81,7 +89,7 @@ final class TomcatConnector {
                 }
             });
             return found;
-        } catch (ReflectiveOperationException | UnknownHostException | RuntimeException e) {
+        } catch (ReflectiveOperationException | IOException | RuntimeException e) {
             LOG.debug("Calls reach the web server through sockets: Tomcat's connector is not accessible", e);
             return null;
         }
@@ -91,11 +99,18 @@ final class TomcatConnector {
         ServletContext servlets = application instanceof WebApplicationContext web ? web.getServletContext() : null;
         if (servlets != null
                 && servlets.getAttribute(Globals.RESOURCES_ATTR) instanceof WebResourceRoot resources
-                && VERSIONS.stream().anyMatch(ServerInfo.getServerNumber()::startsWith)) {
+                && isTested(ServerInfo.getServerNumber())) {
             Service service = Container.getService(resources.getContext());
             return Stream.of(service.findConnectors());
         }
         return Stream.empty();
+    }
+
+    /** @param version as 10.1.55.0 */
+    static boolean isTested(String version) {
+        String[] parts = version.split("\\.", -1);
+        Integer oldest = parts.length < 3 ? null : OLDEST_PATCHES.get(parts[0] + "." + parts[1]);
+        return oldest != null && Integer.parseInt(parts[2]) >= oldest;
     }
 
     private static boolean isUsual(URI address) {
@@ -120,6 +135,8 @@ final class TomcatConnector {
         boolean isUsual = endpoint.getClass() == NioEndpoint.class
                 && !endpoint.isSSLEnabled()
                 && hasTomcatsThreads
+                // Without an interval, the timer of each connection would run all the time.
+                && endpoint.getSocketProperties().getTimeoutInterval() > 0
                 && (maxConnections < 0 || maxConnections >= USUAL_MAX_CONNECTIONS);
         return isUsual ? endpoint : null;
     }

@@ -16,7 +16,10 @@ import io.netty.channel.EventLoopGroup;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletContext;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -50,10 +53,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.OverridingClassLoader;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.web.util.DisconnectedClientHelper;
 import reactor.core.publisher.Flux;
@@ -111,18 +117,22 @@ class TomcatConnectionTests {
     }
 
     private AppChannel open(Transport transport) {
+        ApplicationWebServer server = startConnector();
+        return transport == Transport.SOCKET ? new LoopbackAppChannel(server) : new LoopbackAppChannel(server, context);
+    }
+
+    private ApplicationWebServer startConnector() {
         if (!connector.getState().isAvailable()) {
             connector.setPort(0);
             connector.setProperty("bindOnInit", "false");
             protocol.setAddress(InetAddress.getLoopbackAddress());
             service.addConnector(connector);
         }
-        ApplicationWebServer server = new ApplicationWebServer() {
+        return new ApplicationWebServer() {
             {
                 started(false, InetAddress.getLoopbackAddress(), connector.getLocalPort());
             }
         };
-        return transport == Transport.SOCKET ? new LoopbackAppChannel(server) : new LoopbackAppChannel(server, context);
     }
 
     /** An event loop as a runtime has them, and a channel that is past its first call, which changes the thread. */
@@ -554,6 +564,72 @@ class TomcatConnectionTests {
     @Test
     void anExecutorOfTheApplicationKeepsSockets() {
         assertSocketsWith(custom -> custom.setExecutor(ForkJoinPool.commonPool()));
+    }
+
+    @Test
+    void aContinuousCheckOfTimeoutsKeepsSockets() {
+        assertSocketsWith(eager -> eager.setProperty("socket.timeoutInterval", "0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.1.24.0,false", "10.1.25.0,true", "10.1.100.0,true", "11.0.0.0,true", "11.1.0.0,false", "'',false"})
+    void onlyTestedVersionsAreCalledInMemory(String version, boolean isTested) {
+        assertThat(TomcatConnector.isTested(version)).isEqualTo(isTested);
+    }
+
+    /** A method, a field, an overridden method, a class, a superclass, a method for each call, and as the control, nothing. */
+    @ParameterizedTest
+    @CsvSource({
+        "setKeepAliveLeft,true",
+        "previousIOException,true",
+        "registerWriteInterest,true",
+        "net/SocketBufferHandler,true",
+        "net/NioChannel,true",
+        "isPaused,true",
+        "nothingOfTomcat,false"
+    })
+    void aTomcatThatLacksSomethingKeepsSockets(String name, boolean usesSocket) throws ReflectiveOperationException {
+        AppChannel channel = (AppChannel) new Renaming(name)
+                .loadClass(LoopbackAppChannel.class.getName())
+                .getConstructor(ApplicationWebServer.class, ApplicationContext.class)
+                .newInstance(startConnector(), context);
+
+        assertThat(usesSocket(channel)).isEqualTo(usesSocket);
+    }
+
+    /** Loads this package as if it had been compiled for a Tomcat in which one name is different. */
+    private static final class Renaming extends OverridingClassLoader {
+
+        private final String name;
+
+        Renaming(String name) {
+            super(TomcatConnectionTests.class.getClassLoader());
+            this.name = name;
+        }
+
+        @Override
+        protected boolean isEligibleForOverriding(String className) {
+            return className.startsWith(TomcatSocket.class.getPackageName())
+                    && !className.equals(ApplicationWebServer.class.getName());
+        }
+
+        @Override
+        protected InputStream openStreamForClass(String className) {
+            return getResourceAsStream(className.replace('.', '/') + ".class");
+        }
+
+        @Override
+        public InputStream getResourceAsStream(String path) {
+            try (InputStream original = Objects.requireNonNull(super.getResourceAsStream(path))) {
+                // Of the same length, which the class file states.
+                String renamed = name.substring(0, name.length() - 1) + "_";
+                return new ByteArrayInputStream(new String(original.readAllBytes(), StandardCharsets.ISO_8859_1)
+                        .replace(name, renamed)
+                        .getBytes(StandardCharsets.ISO_8859_1));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     private void assertSocketsWith(Consumer<Http11NioProtocol> setting) {

@@ -20,6 +20,8 @@ import org.apache.tomcat.util.net.SendfileState;
 import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketProperties;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -45,6 +47,9 @@ final class TomcatSocket extends NioEndpoint.NioSocketWrapper {
     private final Consumer<TomcatSocket> onClose;
     private final Interest reading;
     private final Interest writing;
+
+    /** It ends with the connection, whose buffers it would keep. Tomcat closes one after each response with status 400 or 500. */
+    private final Disposable.Swap timer = Disposables.swap();
 
     /** @param local the address of Tomcat */
     TomcatSocket(
@@ -105,11 +110,8 @@ final class TomcatSocket extends NioEndpoint.NioSocketWrapper {
     }
 
     private void watch() {
-        TIME.detachedScheduler()
-                .schedule(
-                        this::checkTimeouts,
-                        endpoint.getSocketProperties().getTimeoutInterval(),
-                        TimeUnit.MILLISECONDS);
+        long interval = endpoint.getSocketProperties().getTimeoutInterval();
+        timer.replace(TIME.detachedScheduler().schedule(this::checkTimeouts, interval, TimeUnit.MILLISECONDS));
     }
 
     private void checkTimeouts() {
@@ -201,6 +203,7 @@ final class TomcatSocket extends NioEndpoint.NioSocketWrapper {
             try {
                 endpoint.getHandler().release(this);
             } finally {
+                timer.dispose();
                 disconnect();
                 onClose.accept(this);
             }

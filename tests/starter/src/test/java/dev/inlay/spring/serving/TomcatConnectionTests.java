@@ -20,7 +20,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -181,9 +183,13 @@ class TomcatConnectionTests {
         return MessageBody.stream(Flux.just(ByteBuffer.allocate(1)).concatWith(Flux.never()), 2);
     }
 
+    private NioEndpoint endpoint() {
+        return Objects.requireNonNull(ReflectionTestUtils.invokeMethod(protocol, "getEndpoint"));
+    }
+
     /** Whether Tomcat has accepted a socket at the time of a call. */
     private boolean usesSocket(AppChannel channel) {
-        NioEndpoint endpoint = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(protocol, "getEndpoint"));
+        NioEndpoint endpoint = endpoint();
         application.script = (request, response) ->
                 response.getWriter().print(endpoint.getConnections().size());
         return !text(channel.invoke(request("GET", "script"))).equals("0");
@@ -554,6 +560,28 @@ class TomcatConnectionTests {
                 .map(body -> new String(body, StandardCharsets.UTF_8));
 
         assertThat(seen.collectList().block(TIMEOUT)).hasSize(callers).containsOnly("null");
+    }
+
+    @Test
+    void theTimerOfAClosedConnectionDoesNotKeepItsBuffers() {
+        protocol.setProperty("socket.timeoutInterval", Long.toString(10 * TIMEOUT.toMillis()));
+        startConnector();
+
+        WeakReference<TomcatSocket> closed = openAndClose();
+
+        await().atMost(TIMEOUT).until(() -> {
+            System.gc();
+            return closed.get() == null;
+        });
+    }
+
+    private WeakReference<TomcatSocket> openAndClose() {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), connector.getLocalPort());
+        TomcatSocket socket =
+                new TomcatSocket(endpoint(), new MemoryPipe(), new MemoryPipe(), address, address, ended -> {});
+        socket.start();
+        socket.close();
+        return new WeakReference<>(socket);
     }
 
     @Test

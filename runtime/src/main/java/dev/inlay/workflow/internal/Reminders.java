@@ -77,24 +77,36 @@ final class Reminders {
     }
 
     Mono<Void> createTimer(Run run, HistoryEvent timer) {
+        return createTimer(timerKey(run, timer), run, timer);
+    }
+
+    /** Under the name that only this run uses, so that no late write replaces the reminder again. */
+    Mono<Void> restoreTimer(Run run, HistoryEvent timer) {
+        return createTimer(timerKey(run, timer, true), run, timer);
+    }
+
+    private Mono<Void> createTimer(JobKey key, Run run, HistoryEvent timer) {
         HistoryEvent fired = Events.fired(timer, Events.instant(timer.getTimestamp()));
         JobData data = Protocol.data(DurableTimer.newBuilder()
                 .setTimerEvent(fired)
                 .setGeneration(run.generation())
                 .build());
         return scheduler.schedule(
-                job(timerKey(run, timer), Events.instant(timer.getTimerCreated().getFireAt()), data), true);
+                job(key, Events.instant(timer.getTimerCreated().getFireAt()), data), true);
     }
 
     Mono<Void> deleteTimer(Run run, HistoryEvent timer) {
         return scheduler.delete(timerKey(run, timer));
     }
 
-    /** With a name of its own for each run, a late deletion cannot hit the timer of the next run. */
     private JobKey timerKey(Run run, HistoryEvent timer) {
+        return timerKey(run, timer, areTimersDistinct());
+    }
+
+    /** With a name of its own for each run, a late deletion cannot hit the timer of the next run. */
+    private JobKey timerKey(Run run, HistoryEvent timer, boolean isDistinct) {
         return key(
-                types.workflow(run.instanceId()),
-                TIMER + timer.getEventId() + (hasDaprNames ? "" : "-" + shortId(run)));
+                types.workflow(run.instanceId()), TIMER + timer.getEventId() + (isDistinct ? "-" + shortId(run) : ""));
     }
 
     /** Whether the timers of a run can be deleted while the next run creates its own. */

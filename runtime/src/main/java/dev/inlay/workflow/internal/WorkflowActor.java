@@ -236,9 +236,21 @@ final class WorkflowActor {
                     admission.acceptDueTimers(time.now()).forEach(mailbox::acceptOwn);
                 }
             }
-            case DROP -> mailbox.answer(letter, null);
+            case DROP -> drop(letter, arrival);
             case HOLD -> mailbox.hold(letter);
             case RESTART -> restart(letter, arrival.event());
+        }
+    }
+
+    private void drop(Letter letter, Arrival arrival) {
+        Obligation displaced = admission.displacedBy(arrival);
+        if (displaced == null) {
+            mailbox.answer(letter, null);
+        } else if (displaced.kind() == Obligation.Kind.CREATE_TIMER) {
+            Mono<Void> restored = parts.reminders().restoreTimer(displaced.run(), displaced.event());
+            whileBusy(letter, restored.then(store.checkCurrent()), true, () -> {});
+        } else {
+            whileBusy(letter, guard.ensure().then(store.checkCurrent()), true, () -> debts.add(displaced, true));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
@@ -9,6 +10,7 @@ import dev.inlay.protocol.internal.workflow.ExecutionSuspendedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
 import dev.inlay.protocol.internal.workflow.WorkItem;
+import dev.inlay.scheduler.Job;
 import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Commit;
@@ -29,6 +31,71 @@ import reactor.core.Disposable;
 class WorkflowRaceTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTimerFiresOnTimeAfterALateWriteHasReplacedItsReminder(boolean isOfEarlierGeneration) {
+        Lab lab = new Lab(1, 2, Lab.settings(true));
+        lab.workflows.put("nap", flow -> {
+            flow.join(flow.timer(MINUTE));
+            return isOfEarlierGeneration && flow.input().isEmpty() ? flow.continueAsNew("again") : "awake";
+        });
+        List<Job> timers = new ArrayList<>();
+        lab.scheduler.onAdd = job -> {
+            if (!job.key().name().startsWith(Reminders.TIMER)) {
+                return;
+            }
+            timers.add(job);
+            if (!isOfEarlierGeneration && timers.size() == 1) {
+                // The step is repeated, and gives the timer another time.
+                lab.killAll();
+            }
+        };
+        lab.client().start(Lab.request("nap", "a", "")).onErrorComplete().subscribe();
+        for (int second = 0; second < 120 && timers.size() < 2; second++) {
+            lab.pass(Duration.ofSeconds(1));
+        }
+        assertThat(timers).hasSize(2);
+        assertThat(timers.get(0).key()).isEqualTo(timers.get(1).key());
+        Instant due = Instant.parse(timers.get(1).dueTime());
+
+        lab.scheduler.add(timers.get(0));
+
+        assertThat(lab.output("a")).isEqualTo("awake");
+        assertThat(Events.instant(lab.status("a").getLastUpdatedAt())).isBetween(due, due.plusSeconds(2));
+        lab.pass(MINUTE);
+        assertThat(lab.scheduler.names()).isEmpty();
+    }
+
+    @Test
+    void anActivityRunsAfterALateWriteHasReplacedItsReminder() {
+        Lab lab = new Lab(1, 2, Lab.settings(true));
+        // As Dapr's SDK for Go, which gives the activity another id when its step is repeated.
+        lab.workflows.put(
+                "job",
+                flow -> flow.join(flow.begin(action -> action.getScheduleTaskBuilder()
+                        .setName("echo")
+                        .setTaskExecutionId("attempt-" + lab.episodes)
+                        .setInput(StringValue.of("done")))));
+        List<Job> reminders = new ArrayList<>();
+        lab.scheduler.onAdd = job -> {
+            boolean isOfActivity = job.key().name().equals("run-activity");
+            lab.scheduler.delay = isOfActivity ? MINUTE : Duration.ZERO;
+            if (isOfActivity) {
+                reminders.add(job);
+                if (reminders.size() == 1) {
+                    lab.killAll();
+                }
+            }
+        };
+        lab.client().start(Lab.request("job", "a", "")).onErrorComplete().subscribe();
+        lab.pass(Duration.ofSeconds(50));
+        assertThat(reminders).hasSize(2);
+
+        lab.scheduler.add(reminders.get(0));
+
+        assertThat(lab.output("a")).isEqualTo("done");
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

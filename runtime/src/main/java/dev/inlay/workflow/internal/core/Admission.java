@@ -73,6 +73,27 @@ public final class Admission {
                 .toList();
     }
 
+    /**
+     * The open timer or activity whose reminder may have been replaced by the one that has led to a dropped result. With Dapr's names,
+     * all attempts of a step use one name for a task, and so do all generations for a timer. A late write can therefore take its place.
+     */
+    public @Nullable Obligation displacedBy(Arrival dropped) {
+        HistoryEvent result = dropped.event();
+        Integer id = Events.resolvedTask(result);
+        HistoryEvent task =
+                id == null || inInbox.contains(id) ? null : instance.history().openTask(id);
+        Run run = instance.run();
+        if (task == null || run == null || instance.hasEnded()) {
+            return null;
+        } else if (task.hasTimerCreated() && result.hasTimerFired()) {
+            return new Obligation(Obligation.Kind.CREATE_TIMER, run, task);
+        }
+        boolean isOfActivity = task.hasTaskScheduled() && (result.hasTaskCompleted() || result.hasTaskFailed());
+        return isOfActivity && dropped.generation() == instance.generation()
+                ? new Obligation(Obligation.Kind.RUN_ACTIVITY, run, task)
+                : null;
+    }
+
     private static Instant fireAt(HistoryEvent timer) {
         return Events.instant(timer.getTimerCreated().getFireAt());
     }

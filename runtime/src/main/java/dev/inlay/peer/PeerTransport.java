@@ -13,6 +13,7 @@ import dev.inlay.time.internal.DetachedThreads;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.netty.channel.EventLoopGroup;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
@@ -63,8 +64,9 @@ public final class PeerTransport {
     public Mono<Void> prepare() {
         return Mono.<Void>fromRunnable(() -> {
                     PeerConnections.loadGrpcExtensions();
-                    DetachedThreads.prestart(new PeerEventLoops(loops).servers());
-                    Loops.adopt(new PeerEventLoops(loops).servers());
+                    EventLoopGroup servers = new PeerEventLoops(loops).servers();
+                    DetachedThreads.prestart(servers);
+                    Loops.adopt(servers);
                 })
                 .subscribeOn(Schedulers.boundedElastic());
     }

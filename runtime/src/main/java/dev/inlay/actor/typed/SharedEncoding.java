@@ -31,7 +31,7 @@ final class SharedEncoding implements JsonCodec {
             first = new Encoded(value, type, codec.encode(value, type));
             return first.json();
         }
-        // A copy, because a caller who asks for bytes gets the array of the response, and may change it.
+        // A copy, because a caller that asks for bytes gets the array of the response, and may change it.
         return first.value() == value && first.type().equals(type)
                 ? first.json().clone()
                 : codec.encode(value, type);

@@ -1,5 +1,6 @@
 package dev.inlay.component.redis;
 
+import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.time.TimeSource;
 import io.lettuce.core.Consumer;
 import io.lettuce.core.StreamMessage;
@@ -30,6 +31,8 @@ final class JointRead {
 
     /** A command that ends by its timeout after so many attempts to unblock it is behind a proxy with other client ids. */
     private static final int MAX_MISSES = 8;
+
+    private static final Backoff UNBLOCK_BACKOFF = new Backoff(Duration.ofMillis(1), Duration.ofMillis(100), 2);
 
     private final RedisConnection connection;
     private final RedisConnection link;
@@ -229,9 +232,9 @@ final class JointRead {
 
     /** One topic can fail the command for all. Each is then read alone, so that only that one gets the failure. */
     private void failed(Command command, Throwable error) {
-        boolean isOfOneTopic = RedisFailures.isGroupGone(error);
-        boolean isOfAll = !isOfOneTopic && !RedisFailures.isRefusal(error);
-        if (!isOfOneTopic && !isOfAll) {
+        boolean isGroupGone = RedisFailures.isGroupGone(error);
+        boolean isRefusal = !isGroupGone && RedisFailures.isRefusal(error);
+        if (isRefusal) {
             refuse(RedisFailures.cause(error));
         }
         synchronized (this) {
@@ -239,10 +242,10 @@ final class JointRead {
         }
         end(command.waits);
         for (Wait wait : command.waits) {
-            if (isOfAll) {
-                wait.page.completeExceptionally(error);
-            } else {
+            if (isGroupGone || isRefusal) {
                 wait.page.complete(Page.NONE);
+            } else {
+                wait.page.completeExceptionally(error);
             }
         }
         sendNext();
@@ -266,15 +269,15 @@ final class JointRead {
     }
 
     /** Tries until the command has ended: on its own connection, it may reach the server later than this. */
-    private void unblock(Command command, long pauseMillis) {
+    private void unblock(Command command, int attempt) {
         command.clientId
                 .flatMap(link::unblock)
                 .onErrorReturn(RedisFailures::isRefusal, false)
                 .doOnNext(isUnblocked -> command.misses = isUnblocked ? 0 : command.misses + 1)
                 .onErrorReturn(false)
                 .filter(isUnblocked -> !isUnblocked && command.equals(current))
-                .flatMap(missed -> Mono.delay(Duration.ofMillis(pauseMillis), time.scheduler()))
+                .flatMap(missed -> Mono.delay(UNBLOCK_BACKOFF.after(attempt), time.scheduler()))
                 .filter(elapsed -> command.equals(current))
-                .subscribe(elapsed -> unblock(command, Math.min(2 * pauseMillis, 100)), error -> {});
+                .subscribe(elapsed -> unblock(command, attempt + 1), error -> {});
     }
 }

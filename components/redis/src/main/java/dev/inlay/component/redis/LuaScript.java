@@ -76,36 +76,33 @@ final class LuaScript {
 
     /** The command that calls the script by its digest. */
     static AsyncCommand<String, byte[], Long> call(PlannedTransaction transaction) {
-        LuaScript script = scriptFor(transaction);
-        return script.command(CommandType.EVALSHA, script.digest, transaction);
+        Call call = Call.of(transaction);
+        return call.command(CommandType.EVALSHA, call.script.digest);
     }
 
     /** The result of a {@link #call}, or of a second call with the text of the script if the server did not know it. */
     static Mono<Void> result(Mono<Long> reply, RedisConnection link, PlannedTransaction transaction) {
         return transaction.check(reply.onErrorResume(RedisNoScriptException.class, unknown -> {
-            LuaScript script = scriptFor(transaction);
-            return link.send(() -> script.command(CommandType.EVAL, script.text, transaction));
+            Call call = Call.of(transaction);
+            return link.send(() -> call.command(CommandType.EVAL, call.script.text));
         }));
     }
 
-    private static LuaScript scriptFor(PlannedTransaction transaction) {
-        if (transaction.isSingleSet()) {
-            return SET;
-        }
-        return transaction.isFencedSet() ? FENCED_SET : TRANSACT;
-    }
+    /** The fastest script that can execute a transaction, and the arguments in the form that this script takes. */
+    private record Call(LuaScript script, List<String> keys, Consumer<CommandArgs<String, byte[]>> values) {
 
-    private AsyncCommand<String, byte[], Long> command(
-            CommandType type, byte[] script, PlannedTransaction transaction) {
-        return command(type, script, new IntegerOutput<>(RedisConnection.CODEC), transaction.keys(), arguments -> {
-            if (this == SET) {
-                transaction.writes().get(0).addAlone(arguments);
-            } else if (this == FENCED_SET) {
-                transaction.addFenced(arguments);
-            } else {
-                transaction.addArguments(arguments);
+        static Call of(PlannedTransaction transaction) {
+            if (transaction.isSingleSet()) {
+                return new Call(SET, transaction.keys(), transaction.writes().get(0)::addAlone);
             }
-        });
+            return transaction.isFencedSet()
+                    ? new Call(FENCED_SET, transaction.keys(), transaction::addFenced)
+                    : new Call(TRANSACT, transaction.keys(), transaction::addArguments);
+        }
+
+        AsyncCommand<String, byte[], Long> command(CommandType type, byte[] digestOrText) {
+            return LuaScript.command(type, digestOrText, new IntegerOutput<>(RedisConnection.CODEC), keys, values);
+        }
     }
 
     private static <T> AsyncCommand<String, byte[], T> command(

@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import dev.inlay.spring.internal.EnabledProperty;
 import dev.inlay.time.internal.DetachedThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,7 +69,7 @@ final class ClassPreloadListener implements ApplicationListener<SpringApplicatio
 
     /** Not in a training run, because the JVM would write its class archive while the thread is still loading. */
     private static boolean isEnabled(Environment environment) {
-        return !"false".equalsIgnoreCase(environment.getProperty("inlay.enabled"))
+        return EnabledProperty.isEnabled(environment)
                 && !"true".equalsIgnoreCase(environment.getProperty("spring.backgroundpreinitializer.ignore"))
                 && !environment.containsProperty("spring.context.exit");
     }

@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import dev.inlay.spring.internal.EnabledProperty;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -36,7 +37,7 @@ final class SidecarTakeoverListener implements ApplicationListener<ApplicationEn
         ConfigurableEnvironment environment = event.getEnvironment();
         String socket = environment.getProperty(SOCKET_VARIABLE);
         if (!StringUtils.hasText(socket)
-                || !environment.getProperty("inlay.enabled", Boolean.class, true)
+                || !EnabledProperty.isEnabled(environment)
                 || environment.getProperty("inlay.isolated", Boolean.class, false)) {
             return;
         }

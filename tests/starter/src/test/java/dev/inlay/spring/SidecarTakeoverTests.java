@@ -103,6 +103,16 @@ class SidecarTakeoverTests {
     }
 
     @Test
+    void everyValueThatStartsTheRuntimeTakesOver() {
+        respond("INLAY_APP_ID=orders");
+
+        // The conditions of the auto-configuration take every value but "false" for true.
+        try (ConfigurableApplicationContext context = start("--inlay.enabled=0")) {
+            assertThat(context.getBean(AppIdentity.class).appId()).isEqualTo("orders");
+        }
+    }
+
+    @Test
     void itStartsWithAWarningIfTheRunCannotBeReached(CapturedOutput output) throws IOException {
         run.close();
 

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.imports;
 
+import dev.inlay.spring.internal.EnabledProperty;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -18,7 +19,7 @@ final class ImportListener implements ApplicationListener<ApplicationEnvironment
                 locations.add(0, source.getName().substring(ImportResolver.MARK.length()));
             }
         }
-        if (!locations.isEmpty() && event.getEnvironment().getProperty("inlay.enabled", Boolean.class, true)) {
+        if (!locations.isEmpty() && EnabledProperty.isEnabled(event.getEnvironment())) {
             BlockingImporter.importAll(locations, event.getEnvironment(), event.getSpringApplication());
         }
     }

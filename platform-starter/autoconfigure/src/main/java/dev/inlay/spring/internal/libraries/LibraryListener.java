@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.libraries;
 
+import dev.inlay.spring.internal.EnabledProperty;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
@@ -15,7 +16,7 @@ final class LibraryListener implements ApplicationListener<ApplicationPreparedEv
     @Override
     public void onApplicationEvent(ApplicationPreparedEvent event) {
         Environment environment = event.getApplicationContext().getEnvironment();
-        if ("false".equalsIgnoreCase(environment.getProperty("inlay.enabled"))) {
+        if (!EnabledProperty.isEnabled(environment)) {
             return;
         }
         Libraries libraries = new Libraries();

@@ -3,6 +3,7 @@ package dev.inlay.invoke;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.codec.TypedValue;
+import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -69,6 +70,7 @@ final class BodyConverter {
         }
         return response.body()
                 .toBytes(maxBodySize)
+                .onErrorMap(error -> CallerErrors.explainResponse(error, request.appId()))
                 .filter(bytes -> bytes.length > 0)
                 .flatMap(bytes -> Mono.justOrEmpty(this.<T>value(bytes, response, type.type())));
     }

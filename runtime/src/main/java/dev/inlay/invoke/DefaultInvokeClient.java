@@ -37,12 +37,11 @@ final class DefaultInvokeClient implements InvokeClient {
         });
     }
 
-    /** The message names neither path nor query, which may hold personal data or tokens, and no app id that is a URL. */
+    /** The message names neither path nor query, which may hold personal data or tokens. */
     private Mono<InvokeResponse> send(InvokeRequest request) {
         String appId = request.appId();
         return dispatch.apply(request)
-                .onErrorMap(error -> CallerErrors.explain(
-                        error, appId.contains("://") ? "call the URL" : "call the application '" + appId + "'"));
+                .onErrorMap(error -> CallerErrors.explain(error, "call " + CallerErrors.callee(appId)));
     }
 
     private static InvokeRequest request(String verb, String appId, String path) {

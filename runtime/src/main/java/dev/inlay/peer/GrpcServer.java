@@ -125,7 +125,10 @@ public final class GrpcServer {
         server.shutdown();
         try {
             if (!server.awaitTermination(gracePeriod.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("calls in progress did not end within {} and are cancelled", gracePeriod);
+                LOG.warn(
+                        "calls in progress did not end within {} and are cancelled (cure in an application: raise"
+                                + " inlay.shutdown-grace, or --dapr-graceful-shutdown-seconds of its sidecar)",
+                        gracePeriod);
                 server.shutdownNow();
                 if (!server.awaitTermination(TERMINATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                     LOG.warn("{} still has open calls", name);

@@ -2,6 +2,7 @@ package dev.inlay.invoke;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -9,8 +10,13 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.codec.TypedValue;
 import dev.inlay.message.InvokeRequest;
+import dev.inlay.message.InvokeResponse;
+import dev.inlay.message.MessageBody;
+import dev.inlay.message.MessageHeaders;
+import dev.inlay.message.MessageTooLargeException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 
 class BodyConverterTests {
 
@@ -30,6 +36,19 @@ class BodyConverterTests {
         assertThat(body(payments)).isEqualTo(json);
         assertThat(body(new TypedValue<>(new Page<>(payments), new TypeRef<Page<Payment>>() {})))
                 .isEqualTo("{\"items\":" + json + "}");
+    }
+
+    @Test
+    void aResponseAboveTheLimitNamesTheApplicationAndTheSetting() {
+        InvokeResponse response = new InvokeResponse(200, MessageHeaders.empty(), MessageBody.of(new byte[1001]));
+        Mono<String> text = new BodyConverter(JsonCodec.standard(), 1000)
+                .read(new InvokeRequest("shop", "GET", "catalog"), response, new TypeRef<String>() {});
+
+        assertThatExceptionOfType(MessageTooLargeException.class)
+                .isThrownBy(text::block)
+                .withMessage("could not read the response of the application 'shop': the body has more than 1000 bytes"
+                        + " (cure: raise inlay.max-body-size, or send less data in one call)")
+                .satisfies(error -> assertThat(error.wireMessage()).startsWith("stream too large"));
     }
 
     private static String body(Object value) {

@@ -119,6 +119,7 @@ public final class CallerErrors {
             phrase("failed to invoke target %s retries. Error: ", "", null),
             phrase("error invoking app channel: ", "", null),
             phrase("cannot invoke local endpoint: ", "", null),
+            phrase("stream too large: ", "", "raise inlay.max-body-size, or send less data in one call"),
             noWebServer("app channel is not initialized"),
             noWebServer("app channel not initialized"),
             wrapper(ActorError.INVOKE, "", "the instance of the actor"),
@@ -220,6 +221,16 @@ public final class CallerErrors {
                 .matcher(withoutEnding(reason.text(), " (" + subject + ")"))
                 .replaceAll("$1");
         return Rewording.copy(failure, "could not " + attempt + ": " + plain + cure(failure, reason), text);
+    }
+
+    /** The exception for a caller whose call has had a response, but whose client could not read the body. */
+    public static Throwable explainResponse(Throwable failure, String appId) {
+        return explain(failure, "read the response of " + callee(appId));
+    }
+
+    /** Names the target of a call, but no app id that is a URL, which may hold a token. */
+    public static String callee(String appId) {
+        return appId.contains("://") ? "the URL" : "the application '" + appId + "'";
     }
 
     /** A text without Dapr's phrases, for a caller that words the rest of the sentence itself. */

@@ -1,6 +1,7 @@
 package dev.inlay.spring.invoke;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.invoke.InvokeClient;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -92,6 +93,7 @@ public final class BlockingRestClientAdapterFactory implements ExchangeAdapterFa
                     InvokeRequests.create(appId, method, uri, headers, MessageBody.of(body.toByteArray()));
             Mono<Response> exchange = invoke.exchange(request).flatMap(response -> response.body()
                     .toBytes(maxBodySize)
+                    .onErrorMap(error -> CallerErrors.explainResponse(error, appId))
                     .defaultIfEmpty(new byte[0])
                     .map(bytes -> new Response(response, bytes)));
             Response response = timeout == null ? exchange.block() : exchange.block(timeout);

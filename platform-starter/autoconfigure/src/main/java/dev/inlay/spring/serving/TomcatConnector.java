@@ -88,6 +88,7 @@ final class TomcatConnector {
                     found.sockets.forEach(TomcatSocket::disconnect);
                 }
             });
+            LOG.debug("Calls reach Tomcat through connections in memory");
             return found;
         } catch (ReflectiveOperationException | IOException | RuntimeException e) {
             LOG.debug("Calls reach the web server through sockets: Tomcat's connector is not accessible", e);

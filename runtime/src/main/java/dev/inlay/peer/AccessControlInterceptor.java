@@ -59,15 +59,20 @@ record AccessControlInterceptor(AccessControl access) implements ServerIntercept
             return new ServerCall.Listener<>() {};
         }
         // The end of a call cancels those made in its context, but an application in this process may go on.
-        Context context = ServiceInvocationGrpc.SERVICE_NAME.equals(service) ? Context.ROOT : Context.current();
+        Context context = isPeerService(service) ? Context.ROOT : Context.current();
         return Contexts.interceptCall(
                 caller == null ? context : context.withValue(CALLER, caller), call, headers, next);
+    }
+
+    /** Whether a service carries calls from other instances. */
+    static boolean isPeerService(@Nullable String service) {
+        return ServiceInvocationGrpc.SERVICE_NAME.equals(service) || StreamReuse.SERVICE.equals(service);
     }
 
     /** With an app id in the metadata, reflection is forwarded to that application. */
     private static boolean isApplicationCall(@Nullable String service, Metadata headers) {
         return service != null
-                && !service.equals(ServiceInvocationGrpc.SERVICE_NAME)
+                && !isPeerService(service)
                 && (!service.startsWith(REFLECTION) || hasAppId(headers));
     }
 

@@ -4,7 +4,6 @@ import dev.inlay.internal.memory.MemoryBudget;
 import dev.inlay.internal.memory.MemoryBudget.Use;
 import dev.inlay.internal.memory.MemoryLimitException;
 import dev.inlay.internal.memory.Reservation;
-import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -24,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A call can be refused until its first message is complete, so a refused call has had no effect. The streams of
  * subscriptions, placement and schedulers are not counted: they last as long as their clients.
  *
+ * <p>On {@linkplain StreamReuse a reused stream} each message is the first of a call, and counts until the response has ended.
+ *
  * <p>gRPC reports the inbound bytes of a call one after the other.
  */
 final class CallMemory extends ServerStreamTracer {
@@ -33,11 +34,11 @@ final class CallMemory extends ServerStreamTracer {
     /** About what the objects of a call take. */
     private static final int CALL_SIZE = 2 << 10;
 
-    private static final String PEER_SERVICE = ServiceInvocationGrpc.SERVICE_NAME;
     private static final Set<String> INVOCATIONS = Set.of("InvokeService", "InvokeActor");
 
     private final Reservation memory = MemoryBudget.PROCESS.reservation();
     private volatile @Nullable RefusableCall<?, ?> call;
+    private volatile boolean isReused;
     private boolean isFirstMessage = true;
     private long wireSize;
     private long uncompressedSize;
@@ -82,6 +83,7 @@ final class CallMemory extends ServerStreamTracer {
             return new ServerCall.Listener<>() {};
         }
         RefusableCall<Q, A> refusable = new RefusableCall<>(plain);
+        isReused = StreamReuse.SERVICE.equals(plain.getMethodDescriptor().getServiceName());
         call = refusable;
         return refusable.guard(next.startCall(refusable, headers));
     }
@@ -89,7 +91,7 @@ final class CallMemory extends ServerStreamTracer {
     /** Null if the call is not counted. The type of a proxied method is unknown. */
     private static @Nullable Use useOf(MethodDescriptor<?, ?> method) {
         if (method.getType() == MethodDescriptor.MethodType.UNKNOWN
-                || PEER_SERVICE.equals(method.getServiceName())
+                || AccessControlInterceptor.isPeerService(method.getServiceName())
                 || INVOCATIONS.contains(String.valueOf(method.getBareMethodName()))) {
             return Use.CALL;
         }
@@ -98,13 +100,25 @@ final class CallMemory extends ServerStreamTracer {
 
     @Override
     public void inboundMessage(int number) {
-        if (number > 0) {
+        if (number > 0 && !isReused) {
             isFirstMessage = false;
-            memory.remove(counted);
-            counted = 0;
-            wireSize = 0;
-            uncompressedSize = 0;
+            forgetMessage();
         }
+    }
+
+    /** The callee requests the next message only after it has sent {@link StreamReuse#READY}, so no bytes are arriving. */
+    @Override
+    public void outboundMessageSent(int number, long optionalWireSize, long optionalUncompressedSize) {
+        if (isReused && optionalUncompressedSize == 0) {
+            forgetMessage();
+        }
+    }
+
+    private void forgetMessage() {
+        memory.remove(counted);
+        counted = 0;
+        wireSize = 0;
+        uncompressedSize = 0;
     }
 
     @Override

@@ -40,7 +40,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
 
     private final LocalApplication application;
     private final @Nullable SpiffeId callerIdentity;
-    private final ServerCallStreamObserver<InternalInvokeResponseStream> caller;
+    private final Caller caller;
     private final ChunkReceiver receiver;
     private final Disposable.Swap invocation = Disposables.swap();
     private final Reservation memory = MemoryBudget.PROCESS.reservation();
@@ -48,23 +48,68 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
     private boolean closed;
     private volatile @Nullable ChunkSender sender;
 
-    IncomingCall(
-            LocalApplication application,
-            @Nullable SpiffeId callerIdentity,
-            ServerCallStreamObserver<InternalInvokeResponseStream> caller) {
+    /** The gRPC stream of a call, or its turn on {@linkplain StreamReuse a reused stream}. */
+    interface Caller {
+
+        /** Requests further frames of the request. */
+        void request(int frames);
+
+        /** Whether a frame can be sent without being buffered. */
+        boolean isReady();
+
+        void send(InternalInvokeResponseStream frame);
+
+        void finish();
+
+        void fail(Status status);
+    }
+
+    private record OwnStream(ServerCallStreamObserver<InternalInvokeResponseStream> stream) implements Caller {
+
+        @Override
+        public void request(int frames) {
+            stream.request(frames);
+        }
+
+        @Override
+        public boolean isReady() {
+            return stream.isReady();
+        }
+
+        @Override
+        public void send(InternalInvokeResponseStream frame) {
+            stream.onNext(frame);
+        }
+
+        @Override
+        public void finish() {
+            stream.onCompleted();
+        }
+
+        @Override
+        public void fail(Status status) {
+            stream.onError(status.asRuntimeException());
+        }
+    }
+
+    IncomingCall(LocalApplication application, @Nullable SpiffeId callerIdentity, Caller caller) {
         this.application = application;
         this.callerIdentity = callerIdentity;
         this.caller = caller;
         this.receiver = new ChunkReceiver(caller::request, () -> {});
-        caller.disableAutoRequest();
-        caller.setOnReadyHandler(this::onReady);
-        caller.setOnCancelHandler(this::onCancelled);
     }
 
-    /** Requests the first frame. */
-    IncomingCall start() {
-        caller.request(1);
-        return this;
+    /** Creates a call that has a stream of its own, and requests its first frame. */
+    static IncomingCall start(
+            LocalApplication application,
+            @Nullable SpiffeId callerIdentity,
+            ServerCallStreamObserver<InternalInvokeResponseStream> stream) {
+        IncomingCall call = new IncomingCall(application, callerIdentity, new OwnStream(stream));
+        stream.disableAutoRequest();
+        stream.setOnReadyHandler(call::onReady);
+        stream.setOnCancelHandler(call::onCancelled);
+        stream.request(1);
+        return call;
     }
 
     @Override
@@ -142,7 +187,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         onCancelled();
     }
 
-    private void onCancelled() {
+    void onCancelled() {
         synchronized (this) {
             closed = true;
         }
@@ -155,7 +200,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         }
     }
 
-    private void onReady() {
+    void onReady() {
         ChunkSender body = sender;
         if (body != null) {
             body.onReady();
@@ -223,7 +268,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
 
     private synchronized void send(InternalInvokeResponseStream frame) {
         if (!closed) {
-            caller.onNext(frame);
+            caller.send(frame);
         }
     }
 
@@ -232,7 +277,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         if (!closed) {
             closed = true;
             memory.release();
-            caller.onCompleted();
+            caller.finish();
         }
     }
 
@@ -248,7 +293,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
             }
             closed = true;
             memory.release();
-            caller.onError(status.asRuntimeException());
+            caller.fail(status);
         }
         invocation.dispose();
         ChunkSender body = sender;

@@ -129,9 +129,11 @@ final class PeerConnections {
                 .idleTimeout(IDLE.toMillis(), TimeUnit.MILLISECONDS)
                 .maxInboundMessageSize(maxMessageSize)
                 .intercept(tlsFailures.forCallee("'" + key.callee().appId() + "' at " + address))
-                // Added last, so it receives the status after the interceptor above has changed it.
+                // It receives the status after the interceptor above has changed it.
                 .intercept(new ConnectionFailureInterceptor(
-                        address + " of " + key.callee().appId()));
+                        address + " of " + key.callee().appId()))
+                // After those, so that they describe the failures of its streams, too.
+                .intercept(new CallerStreams(calls, time));
         return new PeerLanes.Lane(
                 CallTracingInterceptor.addTo(builder, calls, time).build(), loop);
     }

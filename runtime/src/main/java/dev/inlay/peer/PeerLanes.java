@@ -54,12 +54,12 @@ final class PeerLanes {
     }
 
     /** Creates a call on a connection with few others. */
-    <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method) {
+    <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
         if (maxLanes == 1) {
-            return first().newCall(method, CallOptions.DEFAULT);
+            return first().newCall(method, options);
         }
         Lane lane = choose();
-        return new SimpleForwardingClientCall<>(lane.channel.newCall(method, CallOptions.DEFAULT)) {
+        return new SimpleForwardingClientCall<>(lane.channel.newCall(method, options)) {
             @Override
             public void start(Listener<A> listener, Metadata headers) {
                 lane.calls.incrementAndGet();

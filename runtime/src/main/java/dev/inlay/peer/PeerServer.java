@@ -10,6 +10,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
+import io.grpc.ServerInterceptors;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ import reactor.netty.resources.LoopResources;
 public final class PeerServer {
 
     private final GrpcServer server;
+    private final CalleeStreams reused;
     private final PeerCredentials credentials;
     private final Disposable.Swap revocations = Disposables.swap();
 
@@ -75,6 +77,8 @@ public final class PeerServer {
             TimeSource time,
             @Nullable GrpcProxy proxy) {
         LocalApplication application = new LocalApplication(app, channel, access, telemetry);
+        CalleeStreams streams = new CalleeStreams(application, telemetry.serverCallListener(), time);
+        this.reused = streams;
         this.credentials = credentials;
         this.server = new GrpcServer(
                 "the internal gRPC port",
@@ -85,7 +89,9 @@ public final class PeerServer {
                 telemetry.serverCallListener(),
                 time,
                 builder -> builder.intercept(new AccessControlInterceptor(access))
-                        .addService(new ServiceInvocationService(application, actors, maxBodySize))
+                        .addService(ServerInterceptors.intercept(
+                                new ServiceInvocationService(application, actors, maxBodySize), streams))
+                        .addService(streams.service())
                         .fallbackHandlerRegistry(proxy == null ? null : proxy.forInternalPort()));
     }
 
@@ -97,8 +103,13 @@ public final class PeerServer {
     public Mono<Integer> start() {
         return server.start()
                 .doFirst(
-                        () -> revocations.update(credentials.revocations().subscribe(any -> server.closeConnections())))
+                        () -> revocations.update(credentials.revocations().subscribe(any -> closeConnections())))
                 .map(address -> ((InetSocketAddress) address).getPort());
+    }
+
+    private void closeConnections() {
+        reused.pause();
+        server.closeConnections();
     }
 
     /**
@@ -106,7 +117,7 @@ public final class PeerServer {
      * the port is closed. Can be called again.
      */
     public Mono<Void> stop(Duration gracePeriod) {
-        return server.stop(gracePeriod).doFirst(revocations::dispose);
+        return server.stop(gracePeriod).doFirst(reused::stop).doFirst(revocations::dispose);
     }
 
     /** An instance without actors. */

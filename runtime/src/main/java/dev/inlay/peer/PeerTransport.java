@@ -10,6 +10,7 @@ import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
 import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -79,8 +80,9 @@ public final class PeerTransport {
      * @return fails with {@link PeerException} if there is no response
      */
     public Mono<InvokeResponse> call(PeerAddress address, AppIdentity callee, InvokeRequest request) {
+        CallOptions options = StreamingCall.isOneFrame(request) ? CallerStreams.ONE_FRAME : CallOptions.DEFAULT;
         Mono<InvokeResponse> streaming = Mono.create(sink -> new StreamingCall(
-                        connections.get(address, callee).newCall(ServiceInvocationGrpc.getCallLocalStreamMethod()),
+                        connections.get(address, callee).newCall(ServiceInvocationGrpc.getCallLocalStreamMethod(), options),
                         request,
                         json,
                         sink)

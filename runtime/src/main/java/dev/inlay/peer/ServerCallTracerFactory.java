@@ -20,6 +20,10 @@ final class ServerCallTracerFactory extends ServerStreamTracer.Factory {
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
+        if (fullMethodName.equals(StreamReuse.METHOD.getFullMethodName())) {
+            // Its calls report themselves.
+            return new ServerStreamTracer() {};
+        }
         return new Tracer(new GrpcCallRecorder(listener, time, fullMethodName));
     }
 

@@ -43,10 +43,9 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
     @Override
     public StreamObserver<InternalInvokeRequestStream> callLocalStream(
             StreamObserver<InternalInvokeResponseStream> caller) {
-        return new IncomingCall(application, AccessControlInterceptor.caller(), (ServerCallStreamObserver<
-                                InternalInvokeResponseStream>)
-                        caller)
-                .start();
+        ServerCallStreamObserver<InternalInvokeResponseStream> stream =
+                (ServerCallStreamObserver<InternalInvokeResponseStream>) caller;
+        return IncomingCall.start(application, AccessControlInterceptor.caller(), stream);
     }
 
     @Override

@@ -56,6 +56,12 @@ final class StreamingCall extends ClientCall.Listener<InternalInvokeResponseStre
         this.receiver = new ChunkReceiver(call::request, this::cancelCall);
     }
 
+    /** Whether the envelope and the whole body are sent together. */
+    static boolean isOneFrame(InvokeRequest request) {
+        byte[] bytes = request.body().bufferedBytes();
+        return bytes != null && bytes.length <= ChunkSender.CHUNK;
+    }
+
     void start() {
         sink.onCancel(this::cancelCall);
         MessageBody body = request.body();
@@ -63,7 +69,7 @@ final class StreamingCall extends ClientCall.Listener<InternalInvokeResponseStre
         InternalInvokeRequestStream.Builder first =
                 InternalInvokeRequestStream.newBuilder().setRequest(RequestEnvelope.withoutData(request));
         ChunkSender rest = null;
-        if (bytes == null || bytes.length > ChunkSender.CHUNK) {
+        if (bytes == null || !isOneFrame(request)) {
             rest = new ChunkSender(body.stream(), sink.contextView(), this);
         } else if (bytes.length > 0) {
             first.setPayload(ChunkSender.payload(ByteBuffer.wrap(bytes), 0));

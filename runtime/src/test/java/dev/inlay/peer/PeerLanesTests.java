@@ -34,7 +34,7 @@ class PeerLanesTests {
 
     private List<Integer> start(int calls) {
         for (int i = 0; i < calls; i++) {
-            lanes.newCall(ServiceInvocationGrpc.getCallLocalMethod())
+            lanes.newCall(ServiceInvocationGrpc.getCallLocalMethod(), CallOptions.DEFAULT)
                     .start(new ClientCall.Listener<>() {}, new Metadata());
         }
         return channels.stream().map(channel -> channel.calls.size()).toList();

@@ -1,0 +1,220 @@
+package dev.inlay.peer;
+
+import dev.inlay.app.GrpcCallRecorder;
+import dev.inlay.identity.SpiffeId;
+import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
+import dev.inlay.protocol.internal.peer.InternalInvokeResponseStream;
+import dev.inlay.telemetry.GrpcCallListener;
+import dev.inlay.time.TimeSource;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+
+/**
+ * The server side of one {@linkplain StreamReuse reused stream}. Each request becomes an {@link IncomingCall}.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A request is read only while there is no call, and while the caller reads its responses.
+ *   <li>The stream ends with status OK only after a whole response, or without a call. No request is executed after that.
+ *   <li>A call takes the lock of its stream while it holds its own. So the stream never enters a call while it holds its lock.
+ * </ul>
+ */
+final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> {
+
+    /**
+     * How long a stream gets new calls. So no stream keeps a connection open that is idle, or that the caller or a proxy wants to close.
+     */
+    static final Duration MAX_AGE = Duration.ofSeconds(2);
+
+    private final LocalApplication application;
+    private final @Nullable SpiffeId callerIdentity;
+    private final ServerCallStreamObserver<InternalInvokeResponseStream> caller;
+    private final GrpcCallListener calls;
+    private final TimeSource time;
+    private final Consumer<CalleeStream> onClose;
+    private final Disposable.Swap timer = Disposables.swap();
+
+    private @Nullable Turn current;
+    private boolean isRetired;
+    private boolean isClosed;
+
+    /** Whether the next request is to be read as soon as the last response has left the buffers. */
+    private boolean isReadDue;
+
+    CalleeStream(
+            LocalApplication application,
+            @Nullable SpiffeId callerIdentity,
+            ServerCallStreamObserver<InternalInvokeResponseStream> caller,
+            GrpcCallListener calls,
+            TimeSource time,
+            Consumer<CalleeStream> onClose) {
+        this.application = application;
+        this.callerIdentity = callerIdentity;
+        this.caller = caller;
+        this.calls = calls;
+        this.time = time;
+        this.onClose = onClose;
+        caller.disableAutoRequest();
+        caller.setOnReadyHandler(this::onReady);
+        caller.setOnCancelHandler(this::onCancelled);
+    }
+
+    void start() {
+        timer.update(time.detachedScheduler().schedule(this::retire, MAX_AGE.toMillis(), TimeUnit.MILLISECONDS));
+        awaitNextCall();
+    }
+
+    /** Ends the stream: now, or after the call in progress. */
+    synchronized void retire() {
+        isRetired = true;
+        if (current == null && markClosed()) {
+            caller.onCompleted();
+        }
+    }
+
+    private void awaitNextCall() {
+        synchronized (this) {
+            current = null;
+            if (isRetired) {
+                retire();
+            } else if (!isClosed) {
+                caller.onNext(StreamReuse.READY);
+                isReadDue = true;
+            }
+        }
+        readIfDue();
+    }
+
+    private void readIfDue() {
+        synchronized (this) {
+            if (!isReadDue || !caller.isReady()) {
+                return;
+            }
+            isReadDue = false;
+        }
+        // Without the lock, because gRPC may deliver a request at once.
+        caller.request(1);
+    }
+
+    /** Returns whether the stream was open. */
+    private synchronized boolean markClosed() {
+        boolean wasOpen = !isClosed;
+        isClosed = true;
+        timer.dispose();
+        onClose.accept(this);
+        return wasOpen;
+    }
+
+    @Override
+    public void onNext(InternalInvokeRequestStream request) {
+        Turn turn = new Turn();
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            current = turn;
+        }
+        turn.recorder.received(request.getSerializedSize());
+        turn.call.onNext(request);
+        turn.call.onCompleted();
+    }
+
+    @Override
+    public void onCompleted() {
+        retire();
+    }
+
+    @Override
+    public void onError(Throwable error) {
+        onCancelled();
+    }
+
+    private void onCancelled() {
+        Turn turn;
+        synchronized (this) {
+            markClosed();
+            turn = current;
+            current = null;
+        }
+        if (turn != null) {
+            turn.call.onCancelled();
+            turn.record(Status.CANCELLED);
+        }
+    }
+
+    private void onReady() {
+        Turn turn;
+        synchronized (this) {
+            turn = current;
+        }
+        if (turn == null) {
+            readIfDue();
+        } else {
+            turn.call.onReady();
+        }
+    }
+
+    /** One call's use of the stream. The call sends nothing after its end. */
+    private final class Turn implements IncomingCall.Caller {
+
+        private final GrpcCallRecorder recorder =
+                new GrpcCallRecorder(calls, time, StreamReuse.CARRIED.getFullMethodName());
+        private final IncomingCall call = new IncomingCall(application, callerIdentity, this);
+        private boolean isRecorded;
+
+        /** The request has only one frame. */
+        @Override
+        public void request(int frames) {}
+
+        @Override
+        public boolean isReady() {
+            return caller.isReady();
+        }
+
+        @Override
+        public void send(InternalInvokeResponseStream frame) {
+            recorder.sent(frame.getSerializedSize());
+            synchronized (CalleeStream.this) {
+                if (!isClosed) {
+                    caller.onNext(frame);
+                }
+            }
+        }
+
+        @Override
+        public void finish() {
+            record(Status.OK);
+            awaitNextCall();
+        }
+
+        @Override
+        public void fail(Status status) {
+            record(status);
+            synchronized (CalleeStream.this) {
+                current = null;
+                if (markClosed()) {
+                    caller.onError(status.asRuntimeException());
+                }
+            }
+        }
+
+        /** A cancellation can cross the end of the response. */
+        private void record(Status status) {
+            synchronized (CalleeStream.this) {
+                if (isRecorded) {
+                    return;
+                }
+                isRecorded = true;
+            }
+            recorder.ended(status);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.inlay.peer;
+
+import dev.inlay.app.GrpcCallRecorder;
+import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
+import dev.inlay.protocol.internal.peer.InternalInvokeResponseStream;
+import dev.inlay.telemetry.GrpcCallListener;
+import dev.inlay.time.TimeSource;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@code CallLocalStream} whose request is one frame. It is sent at {@link #halfClose()}: on a {@linkplain StreamReuse reused stream} if
+ * one is idle, and otherwise on a stream of its own. Its listener cannot tell which.
+ *
+ * <p>{@link #cancel} may be called on any thread at any time, and so may {@link #request} after the first frame of the response.
+ */
+final class OneFrameCall extends ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> {
+
+    private final CallerStreams pool;
+    private final Channel connection;
+    private final CallOptions options;
+    private final GrpcCallRecorder recorder;
+
+    private @Nullable Listener<InternalInvokeResponseStream> listener;
+    private @Nullable InternalInvokeRequestStream request;
+    private int requestedAtStart;
+    private boolean hasResponse;
+
+    private volatile @Nullable CallerStream reused;
+    private volatile @Nullable ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> own;
+
+    /** gRPC refuses a message after a cancellation, so the cancellation of an own stream waits for this. */
+    private volatile boolean isOwnSent;
+
+    private volatile @Nullable Status cancellation;
+
+    OneFrameCall(CallerStreams pool, Channel connection, CallOptions options, GrpcCallListener calls, TimeSource time) {
+        this.pool = pool;
+        this.connection = connection;
+        this.options = options;
+        this.recorder = new GrpcCallRecorder(calls, time, StreamReuse.CARRIED.getFullMethodName());
+    }
+
+    /** A reused stream has no metadata for each call, and {@link StreamingCall} sends none. */
+    @Override
+    public void start(Listener<InternalInvokeResponseStream> responses, Metadata empty) {
+        listener = responses;
+    }
+
+    @Override
+    public void sendMessage(InternalInvokeRequestStream frame) {
+        request = frame;
+    }
+
+    @Override
+    public void halfClose() {
+        InternalInvokeRequestStream frame = Objects.requireNonNull(request);
+        CallerStream stream = cancellation == null ? pool.take() : null;
+        // Before the request, because the response may come at once.
+        reused = stream;
+        if (stream != null && stream.send(this, frame)) {
+            stream.request(this, requestedAtStart);
+            passOnCancellation();
+        } else {
+            sendOnOwnStream();
+        }
+    }
+
+    private void sendOnOwnStream() {
+        Status reason = cancellation;
+        if (reason != null) {
+            listener().onClose(reason, new Metadata());
+            return;
+        }
+        Metadata headers = new Metadata();
+        boolean offers = pool.wantsMore();
+        if (offers) {
+            headers.put(StreamReuse.OFFER, StreamReuse.VERSION);
+        }
+        ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> call =
+                connection.newCall(StreamReuse.CARRIED, options);
+        call.start(offers ? new OfferListener() : listener(), headers);
+        own = call;
+        call.request(requestedAtStart);
+        call.sendMessage(Objects.requireNonNull(request));
+        call.halfClose();
+        isOwnSent = true;
+        passOnCancellation();
+    }
+
+    @Override
+    public void request(int frames) {
+        ClientCall<?, ?> call = own;
+        CallerStream stream = reused;
+        if (call != null) {
+            call.request(frames);
+        } else if (stream != null) {
+            stream.request(this, frames);
+        } else {
+            requestedAtStart += frames;
+        }
+    }
+
+    @Override
+    public void cancel(@Nullable String message, @Nullable Throwable cause) {
+        cancellation = Status.CANCELLED.withDescription(message).withCause(cause);
+        passOnCancellation();
+    }
+
+    private void passOnCancellation() {
+        Status reason = cancellation;
+        CallerStream stream = reused;
+        if (reason != null && isOwnSent) {
+            Objects.requireNonNull(own).cancel(reason.getDescription(), reason.getCause());
+        } else if (reason != null && stream != null) {
+            stream.cancel(this, reason);
+        }
+    }
+
+    /** A frame of the response, from the reused stream. */
+    void received(InternalInvokeResponseStream frame) {
+        hasResponse = true;
+        recorder.received(frame.getSerializedSize());
+        listener().onMessage(frame);
+    }
+
+    /** The reused stream has ended during this call. */
+    void streamClosed(Status status, Metadata trailers) {
+        Status reason = cancellation;
+        if (reason == null && status.isOk() && !hasResponse) {
+            // The callee ended the stream before the request arrived, so the request has not been executed.
+            sendOnOwnStream();
+        } else {
+            // After a cancellation frames are dropped, so the call has not succeeded.
+            ended(reason != null && status.isOk() ? reason : status, trailers);
+        }
+    }
+
+    /** This call's use of the reused stream has ended. */
+    void ended(Status status, Metadata trailers) {
+        recorder.sent(Objects.requireNonNull(request).getSerializedSize());
+        recorder.ended(status);
+        listener().onClose(status, trailers);
+    }
+
+    private Listener<InternalInvokeResponseStream> listener() {
+        return Objects.requireNonNull(listener);
+    }
+
+    private final class OfferListener extends SimpleForwardingClientCallListener<InternalInvokeResponseStream> {
+
+        OfferListener() {
+            super(listener());
+        }
+
+        @Override
+        public void onHeaders(Metadata headers) {
+            if (StreamReuse.isOffered(headers)) {
+                pool.open(connection);
+            }
+            super.onHeaders(headers);
+        }
+    }
+}

@@ -71,9 +71,7 @@ record AccessControlInterceptor(AccessControl access) implements ServerIntercept
 
     /** With an app id in the metadata, reflection is forwarded to that application. */
     private static boolean isApplicationCall(@Nullable String service, Metadata headers) {
-        return service != null
-                && !isPeerService(service)
-                && (!service.startsWith(REFLECTION) || hasAppId(headers));
+        return service != null && !isPeerService(service) && (!service.startsWith(REFLECTION) || hasAppId(headers));
     }
 
     private static boolean hasAppId(Metadata headers) {

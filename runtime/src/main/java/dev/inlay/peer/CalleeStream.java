@@ -1,10 +1,8 @@
 package dev.inlay.peer;
 
-import dev.inlay.app.GrpcCallRecorder;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
 import dev.inlay.protocol.internal.peer.InternalInvokeResponseStream;
-import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -37,12 +35,12 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     private final LocalApplication application;
     private final @Nullable SpiffeId callerIdentity;
     private final ServerCallStreamObserver<InternalInvokeResponseStream> caller;
-    private final GrpcCallListener calls;
     private final TimeSource time;
     private final Consumer<CalleeStream> onClose;
     private final Disposable.Swap timer = Disposables.swap();
+    private final Turn turn = new Turn();
 
-    private @Nullable Turn current;
+    private @Nullable IncomingCall current;
     private boolean isRetired;
     private boolean isClosed;
 
@@ -53,18 +51,18 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
             LocalApplication application,
             @Nullable SpiffeId callerIdentity,
             ServerCallStreamObserver<InternalInvokeResponseStream> caller,
-            GrpcCallListener calls,
             TimeSource time,
             Consumer<CalleeStream> onClose) {
         this.application = application;
         this.callerIdentity = callerIdentity;
         this.caller = caller;
-        this.calls = calls;
         this.time = time;
         this.onClose = onClose;
         caller.disableAutoRequest();
         caller.setOnReadyHandler(this::onReady);
         caller.setOnCancelHandler(this::onCancelled);
+        // gRPC itself closes the stream of a call that throws, and reports no cancellation then.
+        caller.setOnCloseHandler(this::onCancelled);
     }
 
     void start() {
@@ -115,16 +113,15 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
 
     @Override
     public void onNext(InternalInvokeRequestStream request) {
-        Turn turn = new Turn();
+        IncomingCall call = new IncomingCall(application, callerIdentity, turn);
         synchronized (this) {
             if (isClosed) {
                 return;
             }
-            current = turn;
+            current = call;
         }
-        turn.recorder.received(request.getSerializedSize());
-        turn.call.onNext(request);
-        turn.call.onCompleted();
+        call.onNext(request);
+        call.onCompleted();
     }
 
     @Override
@@ -138,37 +135,31 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     }
 
     private void onCancelled() {
-        Turn turn;
+        IncomingCall call;
         synchronized (this) {
             markClosed();
-            turn = current;
+            call = current;
             current = null;
         }
-        if (turn != null) {
-            turn.call.onCancelled();
-            turn.record(Status.CANCELLED);
+        if (call != null) {
+            call.onCancelled();
         }
     }
 
     private void onReady() {
-        Turn turn;
+        IncomingCall call;
         synchronized (this) {
-            turn = current;
+            call = current;
         }
-        if (turn == null) {
+        if (call == null) {
             readIfDue();
         } else {
-            turn.call.onReady();
+            call.onReady();
         }
     }
 
-    /** One call's use of the stream. The call sends nothing after its end. */
+    /** The stream as its current call sees it. A call sends nothing after its end. */
     private final class Turn implements IncomingCall.Caller {
-
-        private final GrpcCallRecorder recorder =
-                new GrpcCallRecorder(calls, time, StreamReuse.CARRIED.getFullMethodName());
-        private final IncomingCall call = new IncomingCall(application, callerIdentity, this);
-        private boolean isRecorded;
 
         /** The request has only one frame. */
         @Override
@@ -181,7 +172,6 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
 
         @Override
         public void send(InternalInvokeResponseStream frame) {
-            recorder.sent(frame.getSerializedSize());
             synchronized (CalleeStream.this) {
                 if (!isClosed) {
                     caller.onNext(frame);
@@ -191,30 +181,17 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
 
         @Override
         public void finish() {
-            record(Status.OK);
             awaitNextCall();
         }
 
         @Override
         public void fail(Status status) {
-            record(status);
             synchronized (CalleeStream.this) {
                 current = null;
                 if (markClosed()) {
                     caller.onError(status.asRuntimeException());
                 }
             }
-        }
-
-        /** A cancellation can cross the end of the response. */
-        private void record(Status status) {
-            synchronized (CalleeStream.this) {
-                if (isRecorded) {
-                    return;
-                }
-                isRecorded = true;
-            }
-            recorder.ended(status);
         }
     }
 }

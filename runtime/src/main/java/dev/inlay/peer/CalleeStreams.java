@@ -2,7 +2,6 @@ package dev.inlay.peer;
 
 import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
 import dev.inlay.protocol.internal.peer.InternalInvokeResponseStream;
-import dev.inlay.telemetry.GrpcCallListener;
 import dev.inlay.time.TimeSource;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
@@ -24,15 +23,13 @@ final class CalleeStreams implements ServerInterceptor {
     static final Duration PAUSE = Duration.ofSeconds(15);
 
     private final LocalApplication application;
-    private final GrpcCallListener calls;
     private final TimeSource time;
     private final Set<CalleeStream> open = ConcurrentHashMap.newKeySet();
     private volatile long pausedUntil;
     private volatile boolean isStopped;
 
-    CalleeStreams(LocalApplication application, GrpcCallListener calls, TimeSource time) {
+    CalleeStreams(LocalApplication application, TimeSource time) {
         this.application = application;
-        this.calls = calls;
         this.time = time;
         this.pausedUntil = time.nanoTime();
     }
@@ -48,7 +45,6 @@ final class CalleeStreams implements ServerInterceptor {
                 application,
                 AccessControlInterceptor.caller(),
                 (ServerCallStreamObserver<InternalInvokeResponseStream>) caller,
-                calls,
                 time,
                 open::remove);
         // Added before the check, so that a concurrent stop or pause finds it.

@@ -5,6 +5,7 @@ import dev.inlay.protocol.internal.peer.InternalInvokeResponseStream;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class CallerStream extends ClientCall.Listener<InternalInvokeResponseStream> {
+
+    /** A shutdown, a lost connection and overload say nothing about the next stream. */
+    private static final Set<Status.Code> NO_REFUSAL =
+            Set.of(Status.Code.OK, Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED);
 
     private final ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> stream;
     private final CallerStreams pool;
@@ -114,7 +119,7 @@ final class CallerStream extends ClientCall.Listener<InternalInvokeResponseStrea
         boolean isRefused;
         synchronized (this) {
             isOver = true;
-            isRefused = !hasBeenReady && !status.isOk();
+            isRefused = !hasBeenReady && !NO_REFUSAL.contains(status.getCode());
             call = current;
             current = null;
         }

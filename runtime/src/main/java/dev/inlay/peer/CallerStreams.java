@@ -32,7 +32,7 @@ final class CallerStreams implements ClientInterceptor {
     /** With longer intervals between calls, a stream would get too few of them to be worth its opening. */
     static final Duration BUSY_INTERVAL = Duration.ofMillis(100);
 
-    /** After a stream has failed before its first call, as behind a proxy that allows only Dapr's methods. */
+    /** After a stream has been refused, as by a proxy that allows only Dapr's methods. */
     static final Duration BACKOFF = Duration.ofMinutes(1);
 
     private final GrpcCallListener calls;
@@ -55,8 +55,9 @@ final class CallerStreams implements ClientInterceptor {
     @Override
     @SuppressWarnings("unchecked") // The option is set only for the method with these types.
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        // A deadline belongs to a stream, so a call with one needs a stream of its own.
-        if (!options.getOption(IS_ONE_FRAME) || Context.current().getDeadline() != null) {
+        // gRPC applies the deadline and the cancellation of a context only to a new stream.
+        Context context = Context.current();
+        if (!options.getOption(IS_ONE_FRAME) || context.getDeadline() != null || context.isCancelled()) {
             return next.newCall(method, options);
         }
         return (ClientCall<Q, A>) new OneFrameCall(this, next, options, calls, time);
@@ -95,7 +96,7 @@ final class CallerStreams implements ClientInterceptor {
         idle.addFirst(stream);
     }
 
-    /** @param isRefused whether the stream has failed before it was ready */
+    /** @param isRefused whether the other side has refused the stream */
     synchronized void closed(CallerStream stream, boolean isRefused) {
         idle.remove(stream);
         open--;

@@ -77,7 +77,7 @@ public final class PeerServer {
             TimeSource time,
             @Nullable GrpcProxy proxy) {
         LocalApplication application = new LocalApplication(app, channel, access, telemetry);
-        CalleeStreams streams = new CalleeStreams(application, telemetry.serverCallListener(), time);
+        CalleeStreams streams = new CalleeStreams(application, time);
         this.reused = streams;
         this.credentials = credentials;
         this.server = new GrpcServer(
@@ -102,8 +102,7 @@ public final class PeerServer {
      */
     public Mono<Integer> start() {
         return server.start()
-                .doFirst(
-                        () -> revocations.update(credentials.revocations().subscribe(any -> closeConnections())))
+                .doFirst(() -> revocations.update(credentials.revocations().subscribe(any -> closeConnections())))
                 .map(address -> ((InetSocketAddress) address).getPort());
     }
 

@@ -82,7 +82,9 @@ public final class PeerTransport {
     public Mono<InvokeResponse> call(PeerAddress address, AppIdentity callee, InvokeRequest request) {
         CallOptions options = StreamingCall.isOneFrame(request) ? CallerStreams.ONE_FRAME : CallOptions.DEFAULT;
         Mono<InvokeResponse> streaming = Mono.create(sink -> new StreamingCall(
-                        connections.get(address, callee).newCall(ServiceInvocationGrpc.getCallLocalStreamMethod(), options),
+                        connections
+                                .get(address, callee)
+                                .newCall(ServiceInvocationGrpc.getCallLocalStreamMethod(), options),
                         request,
                         json,
                         sink)

@@ -6,6 +6,7 @@ import dev.inlay.time.TimeSource;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
+import org.jspecify.annotations.Nullable;
 
 /** Reports every call on a server to a {@link GrpcCallListener} when it has ended. */
 final class ServerCallTracerFactory extends ServerStreamTracer.Factory {
@@ -21,10 +22,48 @@ final class ServerCallTracerFactory extends ServerStreamTracer.Factory {
     @Override
     public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
         if (fullMethodName.equals(StreamReuse.METHOD.getFullMethodName())) {
-            // Its calls report themselves.
-            return new ServerStreamTracer() {};
+            return new ReusedStreamTracer();
         }
         return new Tracer(new GrpcCallRecorder(listener, time, fullMethodName));
+    }
+
+    /** Reports each call on {@linkplain StreamReuse a reused stream}. A call ends with the frame without bytes, or with the stream. */
+    private final class ReusedStreamTracer extends ServerStreamTracer {
+
+        private @Nullable GrpcCallRecorder call;
+        private boolean hasResponse;
+
+        @Override
+        public synchronized void inboundMessage(int number) {
+            call = new GrpcCallRecorder(listener, time, StreamReuse.CARRIED.getFullMethodName());
+            hasResponse = false;
+        }
+
+        @Override
+        public synchronized void inboundUncompressedSize(long bytes) {
+            if (call != null) {
+                call.received(bytes);
+            }
+        }
+
+        @Override
+        public synchronized void outboundMessageSent(int number, long optionalWireSize, long uncompressedSize) {
+            if (uncompressedSize == 0) {
+                streamClosed(Status.OK);
+            } else if (call != null) {
+                call.sent(uncompressedSize);
+                hasResponse = true;
+            }
+        }
+
+        /** A request that gets the status OK without a response is sent again, and counts then. */
+        @Override
+        public synchronized void streamClosed(Status status) {
+            if (call != null && (hasResponse || !status.isOk())) {
+                call.ended(status);
+            }
+            call = null;
+        }
     }
 
     private static final class Tracer extends ServerStreamTracer {

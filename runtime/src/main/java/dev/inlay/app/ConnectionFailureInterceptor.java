@@ -26,6 +26,9 @@ public final class ConnectionFailureInterceptor implements ClientInterceptor {
     /** The description that gRPC gives every network error. */
     private static final String GENERIC_DESCRIPTION = "io exception";
 
+    /** How gRPC describes the end of a call on a channel that has been closed, usually after the failure of another call. */
+    private static final String CLOSED_CHANNEL = "Channel shutdown";
+
     /** The prefix of descriptions of calls without a response. gRPC for Go uses the same. */
     static final String CONNECTION_ERROR = "connection error: ";
 
@@ -65,6 +68,9 @@ public final class ConnectionFailureInterceptor implements ClientInterceptor {
         String description = status.getDescription() == null
                 ? status.getCode().toString()
                 : status.getDescription().lines().findFirst().orElse("");
+        if (description.startsWith(CLOSED_CHANNEL)) {
+            return "the connection was closed";
+        }
         if (root.isEmpty() || description.contains(root)) {
             return description;
         }

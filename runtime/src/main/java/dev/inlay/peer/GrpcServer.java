@@ -66,6 +66,7 @@ public final class GrpcServer {
             Consumer<NettyServerBuilder> content) {
         this.name = name;
         this.address = address;
+        CancellationLogFilter.install();
         PeerEventLoops eventLoops = new PeerEventLoops(loops);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
                 .bossEventLoopGroup(eventLoops.acceptors())

@@ -27,6 +27,9 @@ import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -41,6 +44,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -413,6 +421,46 @@ class StreamReuseTests {
                 .hasMessageContaining("may have been executed")
                 .matches(failure -> !failure.isRetryable());
         assertThat(executed).hasSize(1);
+    }
+
+    @Test
+    void aClosedConnectionIsNotCalledAShutdown() {
+        startWithAnIdleStream();
+        CompletableFuture<String> call = callInProgress(Mono.never());
+
+        caller.channel.shutdownNow();
+
+        assertThat(failureOf(call)).hasMessageContaining("the connection was closed; the call may have been executed");
+    }
+
+    @Test
+    void theCancellationOfALargeResponseIsNoWarning() {
+        startWithAnIdleStream();
+        CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
+        Flux<ByteBuffer> endless = Flux.generate(sink -> sink.next(ByteBuffer.allocate(1 << 20)));
+        script = request -> Mono.just(ok(MessageBody.stream(endless.doOnCancel(() -> cancelled.complete(true)))));
+        Logger log = Logger.getLogger("io.grpc.netty.NettyServerHandler");
+        ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(warnings, new SimpleFormatter());
+        log.addHandler(handler);
+        cleanUp.add(() -> log.removeHandler(handler));
+
+        InvokeResponse response = Objects.requireNonNull(caller.call(post("")).block(LIMIT));
+        response.body().release();
+
+        assertThat(cancelled).succeedsWithin(LIMIT);
+        handler.flush();
+        assertThat(warnings.toString(UTF_8)).isEmpty();
+        assertThat(log.getFilter().isLoggable(warning(Http2Error.STREAM_CLOSED)))
+                .isFalse();
+        assertThat(log.getFilter().isLoggable(warning(Http2Error.PROTOCOL_ERROR)))
+                .isTrue();
+    }
+
+    private static LogRecord warning(Http2Error error) {
+        LogRecord record = new LogRecord(Level.WARNING, "Stream Error");
+        record.setThrown(Http2Exception.streamError(3, error, "a stream has failed"));
+        return record;
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
@@ -134,6 +135,22 @@ class WorkflowBeanTests {
         time.awaitIdle();
         assertThat(attempts.stream().map(ActivityContext::idempotencyKey).distinct())
                 .hasSize(2);
+    }
+
+    /** Repeated, because only some of these starts reach an activation that is just ending. */
+    @RepeatedTest(60)
+    void aRunThatReplacesOneThatHasJustEndedBeginsWithoutADelay() {
+        AtomicInteger attempts = new AtomicInteger();
+        Desk.code = question -> {
+            attempts.incrementAndGet();
+            throw new IllegalStateException("closed");
+        };
+        assertThatExceptionOfType(WorkflowFailure.class).isThrownBy(() -> result("ask"));
+
+        workflows.start(Trip.class, StartOptions.withId("trip").replaceEnded(), trip -> trip.run("ask", 0));
+        time.awaitIdle();
+
+        assertThat(attempts).hasValue(4);
     }
 
     @Test

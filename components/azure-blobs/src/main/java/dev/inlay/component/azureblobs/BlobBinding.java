@@ -6,6 +6,7 @@ import dev.inlay.azure.internal.AzureCalls;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.binding.internal.Payload;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.azure.storage.blob.models.DeleteSnapshotsOptionType;
 import dev.inlay.azure.internal.AzureCalls;
 import dev.inlay.binding.BindingResponse;
+import dev.inlay.binding.internal.Payload;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.memory.BulkLimits;
 import java.io.IOException;

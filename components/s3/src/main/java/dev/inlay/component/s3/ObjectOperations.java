@@ -7,6 +7,7 @@ import dev.inlay.aws.internal.SdkThreads;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.BindingResponse;
 import dev.inlay.binding.internal.DataOrigin;
+import dev.inlay.binding.internal.Payload;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.event.ContentType;
@@ -167,8 +168,8 @@ final class ObjectOperations {
         if (concurrency < 1) {
             throw invalidRequest("concurrency must be greater than 0, got " + concurrency);
         }
-        List<Payload> items = payload.items(list).stream()
-                .map(item -> Payload.ofValue(item instanceof String ? Map.of("key", item) : item))
+        List<Payload> items = payload.requiredItems(list).stream()
+                .map(item -> new Payload(item instanceof String ? Map.of("key", item) : item))
                 .toList();
         // A key that is no string fails the request before anything has changed.
         items.forEach(item -> item.text("key"));

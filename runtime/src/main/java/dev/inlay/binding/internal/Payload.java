@@ -1,4 +1,4 @@
-package dev.inlay.component.s3;
+package dev.inlay.binding.internal;
 
 import static dev.inlay.binding.BindingException.invalidRequest;
 
@@ -11,52 +11,62 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object in the data of a request. As in Dapr, the case of its names is ignored. */
-final class Payload {
+/**
+ * A JSON object in the data of a request to an output binding. As in Dapr, the case of its names is ignored. A field of the wrong type
+ * fails the request.
+ */
+public final class Payload {
 
     private final Map<String, Object> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    private Payload(Map<?, ?> object) {
-        object.forEach((name, value) -> {
-            if (value != null) {
-                fields.put(String.valueOf(name), value);
-            }
-        });
+    /** Null counts as an empty object. */
+    public Payload(@Nullable Object value) {
+        if (value instanceof Map<?, ?> object) {
+            object.forEach((name, field) -> fields.put(String.valueOf(name), field));
+        } else if (value != null) {
+            throw invalidRequest("the data or one of their items is not a JSON object");
+        }
     }
 
     /** No data count as an empty object. */
-    static Payload of(byte[] json) {
+    public static Payload of(byte[] json) {
         BulkLimits.checkTree("the data of the request", json);
         try {
-            return ofValue(json.length == 0 ? null : JsonCodec.standard().<Object>decode(json, Object.class));
+            return new Payload(json.length == 0 ? null : JsonCodec.standard().<Object>decode(json, Object.class));
         } catch (CodecException e) {
             throw invalidRequest("the data are not JSON (expected: an object)");
         }
     }
 
-    static Payload ofValue(@Nullable Object value) {
-        if (value == null || value instanceof Map<?, ?>) {
-            return new Payload(value == null ? Map.of() : (Map<?, ?>) value);
-        }
-        throw invalidRequest("the data or one of their items is not a JSON object");
-    }
-
-    @Nullable String find(String name) {
+    public @Nullable String find(String name) {
         return field(name, String.class, "a string");
     }
 
-    String text(String name) {
+    public String text(String name) {
         return Objects.toString(find(name), "");
     }
 
-    int number(String name, int defaultValue) {
+    public int number(String name, int defaultValue) {
         return Objects.requireNonNullElse(field(name, Integer.class, "a whole number"), defaultValue);
     }
 
-    /** A list that must have items. */
-    List<?> items(String name) {
+    public boolean flag(String name) {
+        return Objects.requireNonNullElse(field(name, Boolean.class, "true or false"), false);
+    }
+
+    public Payload object(String name) {
+        return new Payload(fields.get(name));
+    }
+
+    public List<?> items(String name) {
         List<?> items = field(name, List.class, "an array");
-        if (items == null || items.isEmpty()) {
+        return items == null ? List.of() : items;
+    }
+
+    /** A list that must have items. */
+    public List<?> requiredItems(String name) {
+        List<?> items = items(name);
+        if (items.isEmpty()) {
             throw invalidRequest("the data have no " + name + " (expected: an array with at least one)");
         }
         return items;

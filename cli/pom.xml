@@ -108,6 +108,7 @@
                     <include>internal/file/FolderEvents.java</include>
                     <include>internal/file/TextFiles.java</include>
                     <include>internal/text/EditDistance.java</include>
+                    <include>internal/text/Sha256.java</include>
                     <include>internal/yaml/YamlLimits.java</include>
                     <include>internal/yaml/YamlText.java</include>
                   </includes>

@@ -3,10 +3,10 @@ package dev.inlay.component.azureblobs;
 import com.azure.storage.blob.models.BlobRequestConditions;
 import dev.inlay.azure.internal.AzureCalls;
 import dev.inlay.azure.internal.AzureFailure;
-import dev.inlay.azure.internal.Digests;
 import dev.inlay.azure.internal.TtlWarning;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.text.Sha256;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.StateFeature;
@@ -51,7 +51,7 @@ final class BlobStateStore implements StateStore {
     private String blob(String key) {
         String[] parts = key.split("\\|\\|", -1);
         String name = !keepsPrefix && parts.length == 2 ? parts[1] : key;
-        return Container.isLegal(name) && !name.startsWith(HASHED) ? name : HASHED + Digests.of(name);
+        return Container.isLegal(name) && !name.startsWith(HASHED) ? name : HASHED + Sha256.hex(name);
     }
 
     @Override

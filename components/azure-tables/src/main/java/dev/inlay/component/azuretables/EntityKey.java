@@ -2,7 +2,7 @@ package dev.inlay.component.azuretables;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inlay.azure.internal.Digests;
+import dev.inlay.internal.text.Sha256;
 import java.util.regex.Pattern;
 
 /** Where a key is in the table: its prefix is the partition key, and the rest is the row key. */
@@ -31,7 +31,7 @@ record EntityKey(String partition, String row) {
                         || part.length() > MAX_CHARACTERS
                         || part.startsWith(SEPARATOR)
                         || ILLEGAL.matcher(part).find()
-                ? SEPARATOR + Digests.of(part)
+                ? SEPARATOR + Sha256.hex(part)
                 : part;
     }
 }

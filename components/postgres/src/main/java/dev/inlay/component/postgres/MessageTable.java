@@ -7,12 +7,11 @@ import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.text.Sha256;
 import dev.inlay.pubsub.BrokerMessage;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,12 +94,7 @@ final class MessageTable {
     }
 
     private static long digest(byte[] data) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(data))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return ByteBuffer.wrap(Sha256.digest().digest(data)).getLong();
     }
 
     private record TakenRow(long first, int attempts, Entry entry) {}

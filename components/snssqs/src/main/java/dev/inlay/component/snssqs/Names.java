@@ -1,10 +1,6 @@
 package dev.inlay.component.snssqs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.inlay.internal.text.Sha256;
 import java.util.regex.Pattern;
 
 /** The names of topics, queues and message groups in AWS. */
@@ -32,14 +28,12 @@ record Names(boolean isFifo) {
 
     /** The topics of another group than the component's come and go one by one, so they do not share a queue. */
     String ofGroup(String group, String topic) {
-        return of(
-                "the group",
-                cut(legal(group + "-" + topic), 60) + "-"
-                        + hash(group + "\n" + topic).substring(0, 12));
+        String hash = Sha256.hex(group + "\n" + topic).substring(0, 12);
+        return of("the group", cut(legal(group + "-" + topic), 60) + "-" + hash);
     }
 
     static String messageGroup(String key) {
-        return MESSAGE_GROUP.matcher(key).matches() ? key : hash(key);
+        return MESSAGE_GROUP.matcher(key).matches() ? key : Sha256.hex(key);
     }
 
     private static String legal(String name) {
@@ -48,13 +42,5 @@ record Names(boolean isFifo) {
 
     private static String cut(String text, int length) {
         return text.substring(0, Math.min(text.length(), length));
-    }
-
-    private static String hash(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
+import dev.inlay.internal.text.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -23,11 +23,7 @@ public final class Secrets {
 
     /** Whoever is looked up by the hash of a secret learns nothing about the secret from the time it takes. */
     public static String hash(String secret) {
-        try {
-            return encode(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return encode(Sha256.digest().digest(secret.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Compares in a time that does not tell how much of a guessed secret is right. */

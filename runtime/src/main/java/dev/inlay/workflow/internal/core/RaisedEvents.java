@@ -1,10 +1,10 @@
 package dev.inlay.workflow.internal.core;
 
+import dev.inlay.internal.text.Sha256;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.RecentEvents;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -77,19 +77,15 @@ final class RaisedEvents {
 
     /** With the input, because the clocks of two senders can show the same time. */
     static long fingerprint(HistoryEvent raised) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
-                    .putLong(raised.getTimestamp().getSeconds())
-                    .putInt(raised.getTimestamp().getNanos())
-                    .array());
-            digest.update(raised.getExecutionStarted().getWorkflowInstance().toByteArray());
-            digest.update(raised.getEventRaised().getNameBytes().asReadOnlyByteBuffer());
-            digest.update((byte) (raised.hasExecutionResumed() ? 1 : 0));
-            digest.update(raised.getEventRaised().getInput().getValueBytes().asReadOnlyByteBuffer());
-            return ByteBuffer.wrap(digest.digest()).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        MessageDigest digest = Sha256.digest();
+        digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(raised.getTimestamp().getSeconds())
+                .putInt(raised.getTimestamp().getNanos())
+                .array());
+        digest.update(raised.getExecutionStarted().getWorkflowInstance().toByteArray());
+        digest.update(raised.getEventRaised().getNameBytes().asReadOnlyByteBuffer());
+        digest.update((byte) (raised.hasExecutionResumed() ? 1 : 0));
+        digest.update(raised.getEventRaised().getInput().getValueBytes().asReadOnlyByteBuffer());
+        return ByteBuffer.wrap(digest.digest()).getLong();
     }
 }

@@ -17,33 +17,28 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
+import dev.inlay.state.internal.TtlWarning;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** State in a table of DynamoDB, which must exist. Thread-safe. */
 final class DynamoDbStateStore implements StateStore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DynamoDbStateStore.class);
-
     /** Reading an item needs no further permission, and shows whether the table has the right key. */
     private static final StoreGet PROBE = new StoreGet("inlay-ping", Consistency.EVENTUAL, Map.of());
 
-    private final String displayName;
     private final String address;
     private final boolean hasTtl;
     private final AwsService<Table> table;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final TtlWarning ttlWarning;
 
     private DynamoDbStateStore(ComponentContext context) {
         AwsSettings settings = new AwsSettings(context);
         String name = settings.text("table");
         Items items = Items.of(context.metadata());
-        displayName = context.displayName();
+        ttlWarning = new TtlWarning(context.displayName(), "set ttlAttributeName");
         address = settings.address() + "/" + name;
         hasTtl = items.expiryName() != null;
         table = new AwsService<>(
@@ -112,19 +107,11 @@ final class DynamoDbStateStore implements StateStore {
     @Override
     public Mono<Void> transact(List<StoreOperation> operations, List<ExpectedValue> expected) {
         return table.open().flatMap(open -> {
-            if (!hasTtl && operations.stream().anyMatch(DynamoDbStateStore::expires) && !hasWarned.getAndSet(true)) {
-                LOG.warn(
-                        "{}: a value was saved with a TTL, but will not expire (cure: set ttlAttributeName)",
-                        displayName);
+            if (!hasTtl) {
+                operations.forEach(ttlWarning::check);
             }
             return open.transact(operations, expected);
         });
-    }
-
-    private static boolean expires(StoreOperation operation) {
-        return operation instanceof StoreSet set
-                && set.ttl() != null
-                && !set.ttl().isZero();
     }
 
     @Override

@@ -1,13 +1,13 @@
 package dev.inlay.api.http;
 
+import static dev.inlay.api.http.ProtobufJson.PRINTER;
+import static dev.inlay.api.http.ProtobufJson.TYPES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.StructProto;
-import com.google.protobuf.WrappersProto;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.api.internal.ConversationCalls;
 import dev.inlay.conversation.internal.Conversations;
@@ -27,14 +27,8 @@ final class ConversationDocuments {
     /** Protobuf's parser is recursive. */
     private static final int MAX_DEPTH = 100;
 
-    private static final JsonFormat.TypeRegistry TYPES = JsonFormat.TypeRegistry.newBuilder()
-            .add(StructProto.getDescriptor().getMessageTypes())
-            .add(WrappersProto.getDescriptor().getMessageTypes())
-            .build();
     private static final JsonFormat.Parser PARSER =
             JsonFormat.parser().ignoringUnknownFields().usingTypeRegistry(TYPES);
-    private static final JsonFormat.Printer PRINTER =
-            JsonFormat.printer().omittingInsignificantWhitespace().usingTypeRegistry(TYPES);
 
     private ConversationDocuments() {}
 

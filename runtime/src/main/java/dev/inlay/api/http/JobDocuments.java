@@ -1,10 +1,11 @@
 package dev.inlay.api.http;
 
+import static dev.inlay.api.http.ProtobufJson.PRINTER;
+import static dev.inlay.api.http.ProtobufJson.TYPES;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.StructProto;
-import com.google.protobuf.WrappersProto;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.app.JobMessages;
 import dev.inlay.app.internal.FailurePolicyMessages;
@@ -35,13 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class JobDocuments {
 
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
-
-    private static final JsonFormat.TypeRegistry TYPES = JsonFormat.TypeRegistry.newBuilder()
-            .add(StructProto.getDescriptor().getMessageTypes())
-            .add(WrappersProto.getDescriptor().getMessageTypes())
-            .build();
-    private static final JsonFormat.Printer PRINTER =
-            JsonFormat.printer().omittingInsignificantWhitespace().usingTypeRegistry(TYPES);
 
     /** A request to schedule a job. */
     record Request(Job job, boolean overwrite) {}

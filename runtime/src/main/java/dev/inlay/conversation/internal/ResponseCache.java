@@ -1,6 +1,7 @@
 package dev.inlay.conversation.internal;
 
-import dev.inlay.conversation.ConversationMessage;
+import static dev.inlay.conversation.internal.service.PromptSizes.sizeOf;
+
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class ResponseCache {
 
     static final long MAX_BYTES = 16 << 20;
-
-    /** About what a string and the object that has it take beside the text. */
-    private static final int OVERHEAD = 100;
 
     private final TimeSource time;
     private final Map<Key, Entry> entries = new LinkedHashMap<>(0, 0.75f, true);
@@ -54,32 +52,5 @@ final class ResponseCache {
     synchronized void clear() {
         entries.clear();
         bytes = 0;
-    }
-
-    private static long sizeOf(ConversationRequest request) {
-        return sizeOf(request.responseSchema(), request.toolChoice())
-                + request.messages().stream().mapToLong(ResponseCache::sizeOf).sum()
-                + request.tools().stream()
-                        .mapToLong(tool -> sizeOf(tool.name(), tool.description(), tool.parameters()))
-                        .sum()
-                + request.metadata().entrySet().stream()
-                        .mapToLong(entry -> sizeOf(entry.getKey(), entry.getValue()))
-                        .sum();
-    }
-
-    private static long sizeOf(ConversationMessage message) {
-        return sizeOf(message.name(), message.toolCallId())
-                + sizeOf(message.parts().toArray(String[]::new))
-                + message.toolCalls().stream()
-                        .mapToLong(call -> sizeOf(call.id(), call.name(), call.arguments()))
-                        .sum();
-    }
-
-    private static long sizeOf(@Nullable String... texts) {
-        long size = 0;
-        for (String text : texts) {
-            size += OVERHEAD + (text == null ? 0 : 2L * text.length());
-        }
-        return size;
     }
 }

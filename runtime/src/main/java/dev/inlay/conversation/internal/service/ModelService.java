@@ -3,7 +3,6 @@ package dev.inlay.conversation.internal.service;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.RejectedPromptException;
-import dev.inlay.conversation.ToolCall;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -25,7 +24,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -105,7 +103,7 @@ public final class ModelService {
                 ended -> Mono.fromFuture(() -> linked(() -> call.apply(exchange(ended.asMono()))))
                         .subscribeOn(Schedulers.boundedElastic()),
                 Sinks.Empty::tryEmitEmpty);
-        return requests.run(bytes(request), response)
+        return requests.run(PromptSizes.sizeOf(request), response)
                 .takeUntilOther(closed.asMono())
                 .switchIfEmpty(Mono.error(() -> new IOException("the connection to " + name + " is closed")));
     }
@@ -132,18 +130,6 @@ public final class ModelService {
     private static IllegalStateException unlinked(LinkageError error) {
         return new IllegalStateException(
                 "the SDK cannot be loaded: " + error + " (cure: use the version that the component depends on)", error);
-    }
-
-    private static long bytes(ConversationRequest request) {
-        Stream<String> texts = Stream.of(
-                        request.messages().stream().flatMap(message -> message.parts().stream()),
-                        request.messages().stream()
-                                .flatMap(message -> message.toolCalls().stream())
-                                .map(ToolCall::arguments),
-                        request.tools().stream().flatMap(tool -> Stream.of(tool.description(), tool.parameters())),
-                        Stream.ofNullable(request.responseSchema()))
-                .flatMap(Function.identity());
-        return texts.mapToLong(text -> 2L * text.length()).sum();
     }
 
     private Mono<byte[]> attempt(String url, Map<String, List<String>> headers, byte[] body, int number) {

@@ -4,6 +4,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.delivery.Jitter;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Arrival;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -216,9 +216,7 @@ final class Debts {
                 report(obligation, failure.failure());
             }
             Mono<Long> giveUp = Mono.error(failure.failure());
-            long nanos = backoff.after(attempts).toNanos();
-            Duration withJitter =
-                    Duration.ofNanos(nanos - ThreadLocalRandom.current().nextLong(nanos / 4));
+            Duration withJitter = Jitter.shorten(backoff.after(attempts), 0.25);
             return isWanted.getAsBoolean()
                     ? Mono.delay(withJitter, time.scheduler())
                             .filter(elapsed -> isWanted.getAsBoolean())

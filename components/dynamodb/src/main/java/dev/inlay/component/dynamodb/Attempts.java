@@ -2,16 +2,15 @@ package dev.inlay.component.dynamodb;
 
 import dev.inlay.aws.internal.AwsFailures;
 import dev.inlay.error.ErrorCode;
-import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.state.StateStoreException;
 import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledException;
@@ -24,8 +23,6 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionInProgressExcep
  */
 final class Attempts {
 
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1), 2);
-
     /** While the table is throttled, or another transaction has the item. */
     private static final int WHILE_BUSY = 10;
 
@@ -37,7 +34,6 @@ final class Attempts {
     private final String subject;
     private final ErrorCode code;
     private final TimeSource time;
-    private int failures;
     private int faults;
     private boolean mayHaveSucceeded;
 
@@ -49,23 +45,24 @@ final class Attempts {
 
     /** @param rejection the exception for a condition that has failed, or null */
     <T> Mono<T> run(Mono<T> call, Function<Throwable, @Nullable StateStoreException> rejection) {
-        return call.onErrorResume(SdkException.class, error -> {
-            boolean isBusy = isBusy(error);
-            if (!isBusy && !AwsFailures.isTransient(error)) {
-                return Mono.error(refusal(error, rejection.apply(error)));
-            }
-            mayHaveSucceeded |= !AwsFailures.hadNoEffect(error);
-            failures++;
-            faults += isBusy ? 0 : 1;
-            if (failures >= WHILE_BUSY || faults >= AFTER_FAULTS) {
-                return Mono.error(unavailable(AwsFailures.describe(error), AwsFailures.safeCause(error)));
-            }
-            // Writers that have collided must not come back at the same time.
-            long millis = 1
-                    + ThreadLocalRandom.current()
-                            .nextLong(BACKOFF.after(failures).toMillis());
-            return time.pause(Duration.ofMillis(millis)).then(run(call, rejection));
-        });
+        return call.doOnError(Attempts::isTransient, this::count)
+                .retryWhen(Retry.backoff(WHILE_BUSY - 1, Duration.ofMillis(25))
+                        .maxBackoff(Duration.ofSeconds(1))
+                        // Writers that have collided must not come back at the same time.
+                        .jitter(0.9)
+                        .scheduler(time.scheduler())
+                        .filter(error -> isTransient(error) && faults < AFTER_FAULTS)
+                        .onRetryExhaustedThrow((spec, retry) -> retry.failure()))
+                .onErrorMap(
+                        SdkException.class,
+                        error -> isTransient(error)
+                                ? unavailable(AwsFailures.describe(error), AwsFailures.safeCause(error))
+                                : refusal(error, rejection.apply(error)));
+    }
+
+    private void count(Throwable error) {
+        mayHaveSucceeded |= !AwsFailures.hadNoEffect(error);
+        faults += isBusy(error) ? 0 : 1;
     }
 
     private Throwable refusal(SdkException error, @Nullable StateStoreException rejection) {
@@ -85,7 +82,11 @@ final class Attempts {
                 : StateStoreUnavailableException.withoutEffect(code, message, cause);
     }
 
-    private static boolean isBusy(SdkException error) {
+    private static boolean isTransient(Throwable error) {
+        return isBusy(error) || AwsFailures.isTransient(error);
+    }
+
+    private static boolean isBusy(Throwable error) {
         if (error instanceof TransactionCanceledException cancelled) {
             return cancelled.cancellationReasons().stream()
                     .anyMatch(reason -> reason.code() != null && BUSY_REASONS.contains(reason.code()));

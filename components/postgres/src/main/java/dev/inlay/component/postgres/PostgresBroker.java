@@ -3,6 +3,7 @@ package dev.inlay.component.postgres;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
+import dev.inlay.internal.delivery.Jitter;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,10 +108,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     /** With jitter: instances that poll in step would let the same one take a message that it has handed back, again and again. */
     private Disposable every(Duration interval, Mono<Void> work) {
-        long nanos = interval.toNanos();
-        return Mono.defer(() -> Mono.delay(
-                        Duration.ofNanos(nanos - ThreadLocalRandom.current().nextLong(nanos / 5 + 1)),
-                        timing.time().scheduler()))
+        return Mono.defer(() -> Mono.delay(Jitter.shorten(interval, 0.2), timing.time().scheduler()))
                 .then(work.onErrorComplete())
                 .repeat()
                 .subscribe();

@@ -7,6 +7,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.delivery.Jitter;
 import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.internal.memory.MemoryLimitException;
 import dev.inlay.message.MessageTooLargeException;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,6 +31,7 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
+import reactor.util.retry.Retry;
 
 /**
  * The transport of an SDK, with limits and retries. The SDKs' own one needs a thread for each request, reads a response of any size,
@@ -59,6 +60,20 @@ public final class ModelService {
             .maxIdleTime(Duration.ofSeconds(30))
             .build();
     private volatile @Nullable HttpClient client;
+
+    /** A failure after which the request is sent again. */
+    private static final class TransientFailure extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        /** Null if the service has not said how long to wait. */
+        private final @Nullable Duration retryAfter;
+
+        TransientFailure(String message, @Nullable Duration retryAfter) {
+            super(message);
+            this.retryAfter = retryAfter;
+        }
+    }
 
     /** @param key is removed from messages */
     public ModelService(URI endpoint, String key, TimeSource time) {
@@ -109,7 +124,7 @@ public final class ModelService {
     }
 
     private Exchange exchange(Mono<Void> ended) {
-        return (url, headers, body) -> attempt(url, headers, body, 1)
+        return (url, headers, body) -> post(url, headers, body)
                 .takeUntilOther(ended)
                 .switchIfEmpty(Mono.error(() -> new IOException("the request was cancelled")))
                 .publishOn(Schedulers.boundedElastic())
@@ -132,8 +147,7 @@ public final class ModelService {
                 "the SDK cannot be loaded: " + error + " (cure: use the version that the component depends on)", error);
     }
 
-    private Mono<byte[]> attempt(String url, Map<String, List<String>> headers, byte[] body, int number) {
-        Mono<byte[]> next = Mono.defer(() -> attempt(url, headers, body, number + 1));
+    private Mono<byte[]> post(String url, Map<String, List<String>> headers, byte[] body) {
         return Objects.requireNonNull(client, "the component has been initialised")
                 .headers(all -> headers.forEach(all::set))
                 .headers(all -> all.set("Content-Type", "application/json"))
@@ -144,54 +158,49 @@ public final class ModelService {
                         .map(bytes -> new ModelReply(response.status().code(), response.responseHeaders(), bytes)))
                 .single()
                 .timeout(TIMEOUT, time.uncontrolled().scheduler())
-                .map(reply -> after(reply, number, next))
-                .onErrorResume(error -> Mono.just(after(error, number, next)))
-                .flatMap(Function.identity());
+                .onErrorMap(this::unanswered)
+                .flatMap(reply -> reply.isSuccess() ? Mono.just(reply.body()) : Mono.error(refused(reply)))
+                .retryWhen(Retry.max(ATTEMPTS - 1)
+                        .filter(TransientFailure.class::isInstance)
+                        .doBeforeRetryAsync(retry -> time.pause(pauseBefore(retry)))
+                        .onRetryExhaustedThrow((spec, retry) -> retry.failure()));
     }
 
-    private Mono<byte[]> after(ModelReply reply, int attempts, Mono<byte[]> next) {
-        if (reply.isSuccess()) {
-            return Mono.just(reply.body());
-        }
+    private static Duration pauseBefore(Retry.RetrySignal retry) {
+        Duration asked = ((TransientFailure) retry.failure()).retryAfter;
+        return asked != null ? asked : Jitter.shorten(BACKOFF.after((int) retry.totalRetries() + 1), 0.25);
+    }
+
+    private Exception refused(ModelReply reply) {
         String status = name + " responds with status " + reply.status();
         if (!reply.isTemporary()) {
-            return Mono.error(new RejectedPromptException(status + reply.reason(key)));
+            return new RejectedPromptException(status + reply.reason(key));
         }
         Duration asked = reply.retryAfter(time.now());
-        if (attempts == ATTEMPTS || reply.forbidsRetry() || (asked != null && asked.compareTo(MAX_PAUSE) > 0)) {
-            return Mono.error(new IOException(status
-                    + (reply.status() == 429 ? ", a rate limit" : "")
-                    + (asked == null
-                            ? ""
-                            : " (cure: retry in " + asked.plusMillis(999).toSeconds() + "s)")));
-        }
-        return time.pause(asked == null ? backoff(attempts) : asked).then(next);
+        String message = status
+                + (reply.status() == 429 ? ", a rate limit" : "")
+                + (asked == null ? "" : " (cure: retry in " + asked.plusMillis(999).toSeconds() + "s)");
+        return reply.forbidsRetry() || (asked != null && asked.compareTo(MAX_PAUSE) > 0)
+                ? new IOException(message)
+                : new TransientFailure(message, asked);
     }
 
-    private Mono<byte[]> after(Throwable error, int attempts, Mono<byte[]> next) {
+    private Throwable unanswered(Throwable error) {
         if (error instanceof MemoryLimitException) {
-            return Mono.error(error);
+            return error;
         } else if (error instanceof MessageTooLargeException) {
-            return Mono.error(new RejectedPromptException(
-                    name + " responds with more than " + MAX_RESPONSE_SIZE + " bytes (cure: ask for fewer tokens)"));
+            return new RejectedPromptException(
+                    name + " responds with more than " + MAX_RESPONSE_SIZE + " bytes (cure: ask for fewer tokens)");
         } else if (error instanceof TimeoutException) {
-            return Mono.error(new IOException(name + " has not responded within " + TIMEOUT.toMinutes() + " minutes"));
-        } else if (attempts < ATTEMPTS) {
-            return time.pause(backoff(attempts)).then(next);
+            return new IOException(name + " has not responded within " + TIMEOUT.toMinutes() + " minutes");
         }
         // The messages of decoders quote what they have received.
         Throwable root = ErrorMessages.rootCause(error);
         boolean isHarmless = root instanceof SocketException
                 || error instanceof UnknownHostException
                 || error instanceof SSLHandshakeException;
-        return Mono.error(new IOException(name + " cannot be reached: "
-                + (isHarmless ? ErrorMessages.of(root) : root.getClass().getSimpleName())));
-    }
-
-    /** With jitter, so that requests that have failed together do not return together. */
-    private static Duration backoff(int attempts) {
-        long millis = BACKOFF.after(attempts).toMillis();
-        return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 4));
+        String reason = isHarmless ? ErrorMessages.of(root) : root.getClass().getSimpleName();
+        return new TransientFailure(name + " cannot be reached: " + reason, null);
     }
 
     /** The failure for a successful response that has no answer. */

@@ -1,8 +1,8 @@
 package dev.inlay.workflow.internal.core;
 
 import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.internal.delivery.Jitter;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** The back-off for work that may be crashing its workers. The jitter separates it from the work that was lost with it. */
 public final class Quarantine {
@@ -16,8 +16,6 @@ public final class Quarantine {
 
     /** How long work waits that was lost so often. */
     public static Duration after(int losses) {
-        long nanos =
-                losses < FIRST_LOSS ? 0 : BACKOFF.after(losses - FIRST_LOSS + 1).toNanos();
-        return Duration.ofNanos(nanos - ThreadLocalRandom.current().nextLong(nanos / 2 + 1));
+        return losses < FIRST_LOSS ? Duration.ZERO : Jitter.shorten(BACKOFF.after(losses - FIRST_LOSS + 1), 0.5);
     }
 }

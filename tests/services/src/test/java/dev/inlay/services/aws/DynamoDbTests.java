@@ -33,6 +33,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.test.scheduler.VirtualTimeScheduler;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -196,6 +198,18 @@ class DynamoDbTests {
 
         assertThat(failureOf(store.set(firstWrite("k")))).isInstanceOf(EtagMismatchException.class);
         assertThat(puts).hasSize(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, ProvisionedThroughputExceededException, 10", "500, InternalServerError, 3"})
+    void a_write_ends_after_ten_throttled_or_three_unanswered_attempts(int status, String code, int attempts) {
+        StateStore store = store();
+        List<String> puts = answerFirst(attempts, "PutItem", (call, moto) -> Reply.error(status, code, "no"));
+
+        assertThat(failureOf(store.set(firstWrite("k"))))
+                .isInstanceOf(StateStoreUnavailableException.class)
+                .hasMessageContaining(code);
+        assertThat(puts).hasSize(attempts);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.resiliency.Policy;
 import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
@@ -88,7 +89,9 @@ public final class ComponentClient<C extends Component> {
 
         /** Calls the component under its resiliency policy, which may retry the call. */
         public <T> Mono<T> attempt(Supplier<Mono<T>> call) {
-            return throughPolicy(policies.forComponentOutbound(context.name(), rules.policies()), call);
+            return throughPolicy(
+                    policies.forComponentOutbound(context.name(), rules.policies()),
+                    ComponentCode.guard(Mono.defer(call)));
         }
     }
 
@@ -150,12 +153,12 @@ public final class ComponentClient<C extends Component> {
                 () -> handle.explainingFailure(body.apply(new ReadyComponent(component, context))));
     }
 
-    private <T> Mono<T> throughPolicy(Policy policy, Supplier<Mono<T>> call) {
+    private <T> Mono<T> throughPolicy(Policy policy, Mono<T> call) {
         if (policy == Policy.none()) {
-            return call.get();
+            return call;
         }
         AtomicReference<@Nullable Throwable> rejection = new AtomicReference<>();
-        return policy.run(() -> call.get().onErrorResume(rules.isRejection(), error -> {
+        return policy.run(() -> call.onErrorResume(rules.isRejection(), error -> {
                     rejection.set(error);
                     return Mono.empty();
                 }))

@@ -1,6 +1,7 @@
 package dev.inlay.component;
 
 import dev.inlay.component.ComponentStatus.State;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.Durations;
@@ -274,14 +275,16 @@ final class ManagedComponent implements ComponentHandle<Component> {
         return Mono.defer(() -> {
             AtomicBoolean isCancelled = new AtomicBoolean();
             return readSecrets()
-                    .flatMap(secrets -> Mono.defer(() -> currentInstance(secrets.values()))
-                            .flatMap(component ->
-                                    component.init().contextWrite(initContext).thenReturn(component))
-                            .onErrorMap(secrets::explain))
+                    .flatMap(secrets -> initInstance(secrets.values()).onErrorMap(secrets::explain))
                     // A timeout interrupts a client that blocks. Its error would replace the reason of the timeout.
                     .onErrorResume(error -> isCancelled.get(), interrupted -> Mono.never())
                     .doOnCancel(() -> isCancelled.set(true));
         });
+    }
+
+    private Mono<Component> initInstance(Map<String, String> secrets) {
+        return ComponentCode.guard(Mono.defer(() -> currentInstance(secrets))
+                .flatMap(component -> component.init().contextWrite(initContext).thenReturn(component)));
     }
 
     private Mono<ResolvedSecrets> readSecrets() {
@@ -408,7 +411,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
         if (current == null) {
             return Mono.empty();
         }
-        return Mono.defer(current.component()::close)
+        return ComponentCode.guard(Mono.defer(current.component()::close))
                 .timeout(CLOSE_LIMIT, time.scheduler())
                 .onErrorResume(error -> {
                     LOG.error(
@@ -422,7 +425,7 @@ final class ManagedComponent implements ComponentHandle<Component> {
         return Mono.defer(() -> {
             Phase now = phase();
             if (now.ready() != null) {
-                return now.ready().ping();
+                return ComponentCode.guard(Mono.defer(now.ready()::ping));
             }
             String problem = now.problem() == null ? now.state().toString() : now.problem();
             return Mono.error(failure(

@@ -1,5 +1,6 @@
 package dev.inlay.component;
 
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.ErrorMessages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ record SecretReferences(List<MetadataItem.SecretKeyRef> references, String store
                 .toList();
         Map<String, String> request = Map.of("namespace", namespace);
         return Flux.fromIterable(names)
-                .concatMap(name -> Mono.defer(() -> store.get(name, request))
+                .concatMap(name -> ComponentCode.guard(Mono.defer(() -> store.get(name, request)))
                         .map(entries -> new Reply(entries, null))
                         .onErrorResume(error -> Mono.just(new Reply(Map.of(), error)))
                         .map(reply -> Map.entry(name, reply)))

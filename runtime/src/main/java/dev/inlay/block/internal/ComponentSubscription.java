@@ -4,6 +4,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
@@ -141,7 +142,8 @@ public final class ComponentSubscription<C extends Component> {
         Mono<Void> stopOrReplaced = Mono.firstWithSignal(stopRequest.asMono(), replaced.asMono());
         return Mono.using(
                         () -> handle.beforeClose(release),
-                        user -> subscriber.subscribe(handle.context(), component, stopOrReplaced),
+                        user -> ComponentCode.guard(
+                                Mono.defer(() -> subscriber.subscribe(handle.context(), component, stopOrReplaced))),
                         Disposable::dispose)
                 .doFinally(signal -> ended.tryEmitEmpty());
     }

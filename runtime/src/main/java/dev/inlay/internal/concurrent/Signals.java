@@ -1,5 +1,6 @@
 package dev.inlay.internal.concurrent;
 
+import dev.inlay.time.internal.ApplicationCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,11 +16,7 @@ final class Signals {
     /** Never throws: a faulty subscriber must not leave the others of its queue waiting. */
     static void complete(MonoSink<Void> sink, @Nullable Throwable failure) {
         try {
-            if (failure == null) {
-                sink.success();
-            } else {
-                sink.error(failure);
-            }
+            ApplicationCode.signal(sink, failure == null ? sink::success : () -> sink.error(failure));
         } catch (RuntimeException | Error e) {
             LOG.warn("The subscriber of a queued operation has failed", e);
         }

@@ -7,7 +7,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 
@@ -62,8 +64,15 @@ public final class WorkQueue {
 
     /** A cancellation interrupts the work, as at a shutdown while the database is down. Its failure is then no news. */
     private static Context expectingInterruption(Context context) {
-        Consumer<Throwable> log = error -> LOG.debug("Work for the database has failed after it was cancelled", error);
-        return context.hasKey(DroppedErrors.KEY) ? context : context.put(DroppedErrors.KEY, log);
+        Consumer<Throwable> log = error -> {
+            if (Exceptions.isFatal(error)) {
+                // The caller's guard fails the call with it.
+                Operators.onErrorDropped(error, context);
+            } else {
+                LOG.debug("Work for the database has failed after it was cancelled", error);
+            }
+        };
+        return context.put(DroppedErrors.KEY, log);
     }
 
     private synchronized Entry enter(long bytes) {

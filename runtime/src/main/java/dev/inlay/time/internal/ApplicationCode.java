@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.util.context.ContextView;
 
 /**
@@ -52,6 +53,11 @@ public final class ApplicationCode {
      */
     public static <T> Mono<T> deliver(Mono<T> result) {
         return Mono.deferContextual(context -> isGuarded(context) ? Handoff.inPlace(result) : result);
+    }
+
+    /** As {@link #deliver}, for code that has the sink: sends the signal under the guard of the sink's subscriber. */
+    public static void signal(MonoSink<?> sink, Runnable signal) {
+        FatalErrorGuard.signal(sink, signal);
     }
 
     /** Whether the subscriber with this context is code that was started by {@link #run} or {@link #guard}. */

@@ -2,6 +2,7 @@ package dev.inlay.internal.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.component.internal.ComponentCode;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -25,14 +26,14 @@ class WorkQueueTests {
         List<Throwable> dropped = new CopyOnWriteArrayList<>();
         Hooks.onErrorDropped(dropped::add);
         try {
-            Disposable work = queue.run(0, Mono.fromCallable(() -> {
+            Disposable work = ComponentCode.guard(queue.run(0, Mono.fromCallable(() -> {
                         started.countDown();
                         try {
                             return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
                         } catch (InterruptedException e) {
                             throw interrupted;
                         }
-                    }))
+                    })))
                     .subscribe();
             started.await();
 

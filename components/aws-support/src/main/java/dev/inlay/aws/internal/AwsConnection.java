@@ -1,5 +1,6 @@
 package dev.inlay.aws.internal;
 
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import io.netty.util.concurrent.EventExecutor;
@@ -102,7 +103,7 @@ public final class AwsConnection {
         return limiter;
     }
 
-    /** Those that {@link #withCredentials} got last. Never blocks, because a retry may ask on the event loop. */
+    /** Those that {@link #withCredentials} or {@link #call} got last. Never blocks, because a retry may ask on the event loop. */
     public AwsCredentialsProvider credentials() {
         return () -> Objects.requireNonNull(latest, "the call did not go through withCredentials");
     }
@@ -110,16 +111,21 @@ public final class AwsConnection {
     /** Renews the credentials if they expire soon, and does the work, on a thread that may block. */
     public <T> Mono<T> withCredentials(Callable<T> work) {
         return SdkThreads.blocking(() -> {
-            latest = source.resolve();
+            renewCredentials();
             return work.call();
         });
     }
 
     /** Calls a client. The SDK encodes and signs the request on the calling thread. */
     public <T> Mono<T> call(Supplier<CompletableFuture<T>> call) {
-        return withCredentials(call::get)
-                .doOnDiscard(CompletableFuture.class, unwanted -> unwanted.cancel(false))
-                .flatMap(Mono::fromFuture);
+        return ComponentCode.future(AwsConnection.class, () -> {
+            renewCredentials();
+            return call.get();
+        });
+    }
+
+    private void renewCredentials() {
+        latest = source.resolve();
     }
 
     /** Blocks. */

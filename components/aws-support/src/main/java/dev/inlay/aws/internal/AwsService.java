@@ -45,7 +45,7 @@ public final class AwsService<C> {
             AwsConnection created = new AwsConnection(settings);
             try {
                 open = opener.apply(created);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | LinkageError e) {
                 created.abandon();
                 throw e;
             }

@@ -4,6 +4,7 @@ import com.azure.core.exception.ClientAuthenticationException;
 import com.azure.core.exception.HttpResponseException;
 import com.azure.core.http.HttpHeaderName;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -19,7 +20,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 /**
@@ -52,7 +52,7 @@ public final class AzureCalls<C> {
             Function<HttpResponseException, @Nullable String> codeInBody) {
         this.what = what;
         this.retries = retries;
-        this.time = time;
+        this.time = time.uncontrolled();
         this.builder = builder;
         this.codeInBody = codeInBody;
         this.limiter = new Limiter("the calls of " + what, CONCURRENCY, QueueLimit.STANDARD);
@@ -128,17 +128,6 @@ public final class AzureCalls<C> {
 
     /** Assembles a call on a thread that may block, and whose class loader has the SDK also in the sidecar. */
     public static <T> Mono<T> start(Callable<Mono<T>> call) {
-        return Mono.fromCallable(() -> {
-                    Thread thread = Thread.currentThread();
-                    ClassLoader before = thread.getContextClassLoader();
-                    thread.setContextClassLoader(AzureCalls.class.getClassLoader());
-                    try {
-                        return call.call();
-                    } finally {
-                        thread.setContextClassLoader(before);
-                    }
-                })
-                .subscribeOn(Schedulers.boundedElastic())
-                .flatMap(Function.identity());
+        return ComponentCode.blocking(AzureCalls.class, call).flatMap(Function.identity());
     }
 }

@@ -8,6 +8,7 @@ import com.azure.core.util.BinaryData;
 import com.azure.core.util.FluxUtil;
 import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.ApplicationCode;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -52,7 +53,7 @@ public final class AzureHttp implements HttpClient {
     @Override
     public Mono<HttpResponse> send(HttpRequest request) {
         BinaryData body = request.getBodyAsBinaryData();
-        return (body == null
+        Mono<HttpResponse> answer = (body == null
                         ? Mono.just(new byte[0])
                         : FluxUtil.collectBytesInByteBufferStream(body.toFluxByteBuffer()))
                 .flatMap(bytes -> Mono.fromFuture(jdk.sendAsync(translate(request, bytes), BodyHandlers.ofPublisher())))
@@ -65,6 +66,9 @@ public final class AzureHttp implements HttpClient {
                     return ResponseBodies.read(parts, Integer.MAX_VALUE)
                             .map(bytes -> new WholeResponse(request, response.statusCode(), headers, bytes));
                 });
+        // The SDK decodes the response on a thread of the JDK's client, where a class that is missing would end no
+        // call.
+        return ApplicationCode.deliver(answer);
     }
 
     private static java.net.http.HttpRequest translate(HttpRequest request, byte[] body) {

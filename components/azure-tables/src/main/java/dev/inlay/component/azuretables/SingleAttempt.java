@@ -10,7 +10,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Replaces the SDK's retries, which log each failure as an error. It also keeps XML from the SDK, as in the response to a wrong key: the
- * SDK would need jackson-dataformat-xml for it, and without that library the call would never end.
+ * SDK would need jackson-dataformat-xml for it, and without that library the failure would not name the service's reason.
  */
 final class SingleAttempt extends RetryPolicy {
 

@@ -108,7 +108,8 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     /** With jitter: instances that poll in step would let the same one take a message that it has handed back, again and again. */
     private Disposable every(Duration interval, Mono<Void> work) {
-        return Mono.defer(() -> Mono.delay(Jitter.shorten(interval, 0.2), timing.time().scheduler()))
+        return Mono.defer(() ->
+                        Mono.delay(Jitter.shorten(interval, 0.2), timing.time().scheduler()))
                 .then(work.onErrorComplete())
                 .repeat()
                 .subscribe();

@@ -11,6 +11,7 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -63,8 +63,7 @@ final class SmtpBinding implements OutputBinding {
     /** Does not connect, as in Dapr: an application starts while its mail server is away. */
     @Override
     public Mono<Void> init() {
-        return withOwnClassLoader(server::session)
-                .subscribeOn(Schedulers.boundedElastic())
+        return ComponentCode.blocking(SmtpBinding.class, server::session)
                 .doOnNext(session -> sender = new Sender(BlockingThreads.create(THREADS, "inlay-smtp"), session))
                 .then();
     }
@@ -80,7 +79,8 @@ final class SmtpBinding implements OutputBinding {
             Sender ready = Objects.requireNonNull(sender, "the binding is not initialised");
             return calls.run(
                             request.data().length,
-                            withOwnClassLoader(() -> send(ready.session(), request, origin))
+                            ComponentCode.withClassLoaderOf(
+                                            SmtpBinding.class, () -> send(ready.session(), request, origin))
                                     .subscribeOn(ready.threads()))
                     .onErrorMap(MessagingException.class, this::explain)
                     .then(Mono.empty());
@@ -108,20 +108,6 @@ final class SmtpBinding implements OutputBinding {
                 && refusal.getInvalidAddresses() != null
                 && refusal.getInvalidAddresses().length > 0;
         return hasUnknownRecipient ? invalidRequest(message) : new IOException(message, failure);
-    }
-
-    /** Jakarta Mail finds its implementation through the thread's class loader, which in the sidecar does not have it. */
-    private static <T> Mono<T> withOwnClassLoader(Callable<T> work) {
-        return Mono.fromCallable(() -> {
-            Thread thread = Thread.currentThread();
-            ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(SmtpBinding.class.getClassLoader());
-            try {
-                return work.call();
-            } finally {
-                thread.setContextClassLoader(before);
-            }
-        });
     }
 
     @Override

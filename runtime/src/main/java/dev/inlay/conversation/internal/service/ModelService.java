@@ -1,5 +1,6 @@
 package dev.inlay.conversation.internal.service;
 
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.RejectedPromptException;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -115,8 +115,7 @@ public final class ModelService {
             ConversationRequest request, Function<Exchange, CompletableFuture<ConversationResponse>> call) {
         Mono<ConversationResponse> response = Mono.using(
                 Sinks::<Void>empty,
-                ended -> Mono.fromFuture(() -> linked(() -> call.apply(exchange(ended.asMono()))))
-                        .subscribeOn(Schedulers.boundedElastic()),
+                ended -> ComponentCode.future(call.getClass(), () -> call.apply(exchange(ended.asMono()))),
                 Sinks.Empty::tryEmitEmpty);
         return requests.run(PromptSizes.sizeOf(request), response)
                 .takeUntilOther(closed.asMono())
@@ -129,22 +128,6 @@ public final class ModelService {
                 .switchIfEmpty(Mono.error(() -> new IOException("the request was cancelled")))
                 .publishOn(Schedulers.boundedElastic())
                 .toFuture();
-    }
-
-    /** Reactor passes no LinkageError on, so the caller would wait forever. An application may have another version of an SDK. */
-    private static <T> CompletableFuture<T> linked(Supplier<CompletableFuture<T>> call) {
-        try {
-            return call.get()
-                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                            failure.getCause() instanceof LinkageError error ? unlinked(error) : failure));
-        } catch (LinkageError e) {
-            throw unlinked(e);
-        }
-    }
-
-    private static IllegalStateException unlinked(LinkageError error) {
-        return new IllegalStateException(
-                "the SDK cannot be loaded: " + error + " (cure: use the version that the component depends on)", error);
     }
 
     private Mono<byte[]> post(String url, Map<String, List<String>> headers, byte[] body) {
@@ -162,7 +145,8 @@ public final class ModelService {
                 .flatMap(reply -> reply.isSuccess() ? Mono.just(reply.body()) : Mono.error(refused(reply)))
                 .retryWhen(Retry.max(ATTEMPTS - 1)
                         .filter(TransientFailure.class::isInstance)
-                        .doBeforeRetryAsync(retry -> time.pause(pauseBefore(retry)))
+                        .doBeforeRetryAsync(
+                                retry -> time.pause(pauseBefore(retry)).then())
                         .onRetryExhaustedThrow((spec, retry) -> retry.failure()));
     }
 
@@ -179,7 +163,9 @@ public final class ModelService {
         Duration asked = reply.retryAfter(time.now());
         String message = status
                 + (reply.status() == 429 ? ", a rate limit" : "")
-                + (asked == null ? "" : " (cure: retry in " + asked.plusMillis(999).toSeconds() + "s)");
+                + (asked == null
+                        ? ""
+                        : " (cure: retry in " + asked.plusMillis(999).toSeconds() + "s)");
         return reply.forbidsRetry() || (asked != null && asked.compareTo(MAX_PAUSE) > 0)
                 ? new IOException(message)
                 : new TransientFailure(message, asked);

@@ -10,16 +10,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.azure.core.credential.AccessToken;
 import com.azure.core.credential.TokenRequestContext;
+import com.azure.core.http.HttpClient;
 import com.azure.core.http.HttpHeaders;
+import com.azure.core.http.HttpMethod;
 import com.azure.core.http.HttpRequest;
 import com.azure.core.http.HttpResponse;
 import com.azure.core.util.BinaryData;
 import com.sun.net.httpserver.HttpServer;
+import dev.inlay.azure.internal.AzureHttp;
 import dev.inlay.azure.internal.EntraId;
 import dev.inlay.azure.internal.WholeResponse;
 import dev.inlay.binding.OutputBinding;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.identity.KeyAlgorithm;
 import dev.inlay.identity.Pem;
 import dev.inlay.identity.SpiffeId;
@@ -49,6 +54,9 @@ class AzureSupportTests {
     private static final Map<String, String> APPLICATION = Map.of(
             "accountName", "shop", "containerName", "orders", "tenantId", "my-tenant", "spnClientId", "my-client");
 
+    private static final String REFUSAL =
+            "{\"error\":\"invalid_client\",\"error_description\":\"AADSTS7000222: the secret has expired\"}";
+
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
     private static TestManifest manifest() {
@@ -65,11 +73,21 @@ class AzureSupportTests {
         return Mono.just(new WholeResponse(request, 200, new HttpHeaders(), body.getBytes(UTF_8)));
     }
 
+    private static Mono<AccessToken> token(TestManifest manifest, HttpClient entra) {
+        return new EntraId(manifest.context().metadata())
+                .credential(entra)
+                .getToken(new TokenRequestContext().addScopes("https://storage.azure.com/.default"));
+    }
+
     private String token(TestManifest manifest) {
-        return result(new EntraId(manifest.context().metadata())
-                        .credential(this::entra)
-                        .getToken(new TokenRequestContext().addScopes("https://storage.azure.com/.default")))
-                .getToken();
+        return result(token(manifest, this::entra)).getToken();
+    }
+
+    private static String certificate() {
+        Svid identity = TestAuthority.create(
+                        "shop", KeyAlgorithm.ECDSA, TimeSource.system().now().minusSeconds(60))
+                .issue(new SpiffeId("shop", "default", "shop"), KeyAlgorithm.RSA, Duration.ofDays(1), "127.0.0.1");
+        return Pem.of(identity.chain()) + Pem.of(identity.key());
     }
 
     @Test
@@ -86,13 +104,24 @@ class AzureSupportTests {
     }
 
     @Test
-    void a_certificate_gets_a_token() {
-        Svid identity = TestAuthority.create(
-                        "shop", KeyAlgorithm.ECDSA, TimeSource.system().now().minusSeconds(60))
-                .issue(new SpiffeId("shop", "default", "shop"), KeyAlgorithm.RSA, Duration.ofDays(1), "127.0.0.1");
+    void a_configured_login_that_is_refused_is_the_only_one_tried() {
+        HttpClient refusing = request -> entra(request)
+                .map(response -> request.getUrl().getPath().endsWith("/token")
+                        ? new WholeResponse(request, 401, new HttpHeaders(), REFUSAL.getBytes(UTF_8))
+                        : response);
+        TestManifest both = manifest().with(Map.of("azureClientSecret", "expired", "azureCertificate", certificate()));
 
-        assertThat(token(manifest().with("azureCertificate", Pem.of(identity.chain()) + Pem.of(identity.key()))))
-                .isEqualTo("the-token");
+        assertThat(failureOf(token(both, refusing))).hasStackTraceContaining("AADSTS7000222");
+        assertThat(requests)
+                .allMatch(request -> request.startsWith("https://login.microsoftonline.com/"))
+                .filteredOn(request -> request.contains("/token "))
+                .isNotEmpty()
+                .allMatch(request -> request.contains("client_secret=expired"));
+    }
+
+    @Test
+    void a_certificate_gets_a_token() {
+        assertThat(token(manifest().with("azureCertificate", certificate()))).isEqualTo("the-token");
         assertThat(requests).last().asString().contains("client_assertion=");
     }
 
@@ -185,6 +214,19 @@ class AzureSupportTests {
             assertThat(failureOf(store.set(Stores.text("k", "plain", null)))).hasMessageContaining("500");
             assertThat(failureOf(store.delete(new StoreDelete("k")))).hasMessageContaining("500");
             assertThat(requests).containsExactly("PUT conditional", "PUT plain", "PUT plain", "DELETE ", "DELETE ");
+        });
+    }
+
+    @Test
+    void a_class_that_is_missing_when_a_response_is_decoded_fails_the_call() throws IOException {
+        withServer(403, "AuthenticationFailed", fields -> {
+            Mono<Object> call = AzureHttp.client()
+                    .send(new HttpRequest(HttpMethod.GET, fields.get("endpoint")))
+                    .flatMap(response -> {
+                        throw new NoClassDefFoundError("XmlMapper");
+                    });
+
+            assertThat(failureOf(ComponentCode.guard(call))).hasMessageContainingAll("cannot be loaded", "XmlMapper");
         });
     }
 

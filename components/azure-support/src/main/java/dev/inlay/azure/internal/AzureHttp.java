@@ -27,8 +27,6 @@ import reactor.core.publisher.Mono;
  */
 public final class AzureHttp implements HttpClient {
 
-    private static final Duration SILENCE = Duration.ofSeconds(60);
-
     /** The JDK's timeout includes the upload, which gets as long as it takes at this rate. */
     private static final int SLOWEST_BYTES_PER_SECOND = 64 * 1024;
 
@@ -36,14 +34,19 @@ public final class AzureHttp implements HttpClient {
     private static final Set<String> OWN_HEADERS = Set.of("connection", "content-length", "expect", "host", "upgrade");
 
     /** One for the process, because Java 17 cannot close it. Its threads are daemons. */
-    private static final AzureHttp SHARED = new AzureHttp();
+    private static final AzureHttp SHARED = new AzureHttp(Duration.ofSeconds(60));
 
     private final java.net.http.HttpClient jdk = java.net.http.HttpClient.newBuilder()
             .version(java.net.http.HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(10))
             .build();
 
-    private AzureHttp() {}
+    private final Duration silence;
+
+    /** @param silence how long the service may send nothing */
+    public AzureHttp(Duration silence) {
+        this.silence = silence;
+    }
 
     public static HttpClient client() {
         return SHARED;
@@ -61,7 +64,7 @@ public final class AzureHttp implements HttpClient {
                     HttpHeaders headers =
                             new HttpHeaders().setAll(response.headers().map());
                     Flux<ByteBuffer> parts = JdkFlowAdapter.flowPublisherToFlux(response.body())
-                            .timeout(SILENCE, TimeSource.system().scheduler())
+                            .timeout(silence, TimeSource.system().scheduler())
                             .concatMapIterable(Function.identity(), 4);
                     return ResponseBodies.read(parts, Integer.MAX_VALUE)
                             .map(bytes -> new WholeResponse(request, response.statusCode(), headers, bytes));
@@ -71,10 +74,10 @@ public final class AzureHttp implements HttpClient {
         return ApplicationCode.deliver(answer);
     }
 
-    private static java.net.http.HttpRequest translate(HttpRequest request, byte[] body) {
+    private java.net.http.HttpRequest translate(HttpRequest request, byte[] body) {
         java.net.http.HttpRequest.Builder builder = java.net.http.HttpRequest.newBuilder(
                         URI.create(request.getUrl().toString()))
-                .timeout(SILENCE.plusSeconds(body.length / SLOWEST_BYTES_PER_SECOND))
+                .timeout(silence.plusSeconds(body.length / SLOWEST_BYTES_PER_SECOND))
                 .method(request.getHttpMethod().name(), BodyPublishers.ofByteArray(body));
         request.getHeaders().stream()
                 .filter(header -> !OWN_HEADERS.contains(header.getName().toLowerCase(Locale.ROOT)))

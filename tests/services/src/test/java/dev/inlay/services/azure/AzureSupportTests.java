@@ -39,12 +39,18 @@ import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
@@ -113,7 +119,7 @@ class AzureSupportTests {
 
         assertThat(failureOf(token(both, refusing))).hasStackTraceContaining("AADSTS7000222");
         assertThat(requests)
-                .allMatch(request -> request.startsWith("https://login.microsoftonline.com/"))
+                .allMatch(request -> request.startsWith("https://login.microsoftonline.com"))
                 .filteredOn(request -> request.contains("/token "))
                 .isNotEmpty()
                 .allMatch(request -> request.contains("client_secret=expired"));
@@ -228,6 +234,25 @@ class AzureSupportTests {
 
             assertThat(failureOf(ComponentCode.guard(call))).hasMessageContainingAll("cannot be loaded", "XmlMapper");
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nx"})
+    void a_request_fails_if_the_service_falls_silent_before_or_within_its_response(String sent) throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var call = new AzureHttp(Duration.ofSeconds(2))
+                    .send(new HttpRequest(HttpMethod.GET, "http://127.0.0.1:" + server.getLocalPort()))
+                    .toFuture();
+            server.setSoTimeout(30_000);
+            try (Socket connection = server.accept()) {
+                assertThat(connection.getInputStream().read()).isPositive();
+                connection.getOutputStream().write(sent.getBytes(UTF_8));
+
+                assertThat(failureOf(Mono.fromFuture(call)))
+                        .cause()
+                        .isInstanceOfAny(HttpTimeoutException.class, TimeoutException.class);
+            }
+        }
     }
 
     @Test

@@ -17,7 +17,13 @@ class TtlWarningTests {
 
     private static StoreSet write(Duration ttl) {
         return new StoreSet(
-                "k", StateValue.raw(new byte[0]), null, Concurrency.UNSPECIFIED, Consistency.UNSPECIFIED, ttl, Map.of());
+                "k",
+                StateValue.raw(new byte[0]),
+                null,
+                Concurrency.UNSPECIFIED,
+                Consistency.UNSPECIFIED,
+                ttl,
+                Map.of());
     }
 
     @Test

@@ -30,6 +30,7 @@ public final class ModuleSource implements ComponentFactorySource {
             "pubsub.aws.snssqs",
             "pubsub.mqtt",
             "pubsub.mqtt3",
+            "pubsub.snssqs",
             "secretstores.aws.secretmanager",
             "secretstores.hashicorp.vault",
             "state.aws.dynamodb",

@@ -51,7 +51,7 @@ class ReferencePagesTests {
                         All bindings know [`direction`, `route` and `deadLetterBinding`](../bindings.md#types).
                         """
                         + factories.stream()
-                                .map(factory -> section(factory, meanings))
+                                .map(factory -> section(factory, factories, meanings))
                                 .collect(Collectors.joining()));
     }
 
@@ -63,7 +63,15 @@ class ReferencePagesTests {
         return meanings;
     }
 
-    private static String section(ComponentFactory factory, Properties meanings) {
+    private static String section(ComponentFactory factory, List<ComponentFactory> all, Properties meanings) {
+        for (ComponentFactory original : all) {
+            if (original.getClass() == factory.getClass().getSuperclass()
+                    && original.fields().equals(factory.fields())) {
+                return "\n## %s\n\nAnother name of [`%s`](#%s).\n"
+                        .formatted(
+                                factory.type(), original.type(), original.type().replace(".", ""));
+            }
+        }
         String rows = factory.fields().stream()
                 .map(field -> row(field, meaning(factory.type(), field.name(), meanings)))
                 .collect(Collectors.joining());

@@ -9,7 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /** Creates {@code pubsub.aws.snssqs}. */
-public final class SnsSqsBrokerFactory implements ComponentFactory {
+public sealed class SnsSqsBrokerFactory implements ComponentFactory {
+
+    /** Creates the same component as {@code pubsub.snssqs}. */
+    public static final class OlderName extends SnsSqsBrokerFactory {
+
+        @Override
+        public String type() {
+            return "pubsub.snssqs";
+        }
+    }
 
     /** The names that early versions of Dapr had for this type only. */
     private static final Map<String, String> OLD_NAMES = Map.of("accessKey", "awsAccountID", "secretKey", "awsSecret");

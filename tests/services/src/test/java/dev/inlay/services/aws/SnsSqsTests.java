@@ -302,6 +302,15 @@ class SnsSqsTests {
     }
 
     @Test
+    void the_older_name_of_the_type_reaches_the_same_topic() {
+        subscribe(broker(Map.of()), topic, text -> Mono.empty());
+
+        await(publication(aws.open(aws.manifest("pubsub.snssqs"), MessageBroker.class), topic, "1"));
+
+        eventually(() -> assertThat(received).containsExactly("1"));
+    }
+
+    @Test
     void bad_input_is_refused_with_what_is_expected() {
         MessageBroker broker = broker(Map.of());
 

@@ -2,6 +2,7 @@ package dev.inlay;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
 import dev.inlay.peer.NameResolver;
@@ -24,12 +25,12 @@ record DeferredNameResolver(@Nullable ComponentHandle<NameResolver> handle) impl
 
     @Override
     public Mono<Void> register(AppIdentity app, PeerAddress address) {
-        return resolver().flatMap(ready -> ready.register(app, address));
+        return ComponentCode.guard(resolver().flatMap(ready -> ready.register(app, address)));
     }
 
     @Override
     public Mono<List<PeerAddress>> resolve(String appId, String namespace) {
-        return resolver().flatMap(ready -> ready.resolve(appId, namespace));
+        return ComponentCode.guard(resolver().flatMap(ready -> ready.resolve(appId, namespace)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.inlay.configuration;
 
 import dev.inlay.block.ComponentClient;
 import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.Sessions;
 import dev.inlay.time.TimeSource;
@@ -88,10 +89,10 @@ final class Watch implements Disposable {
         Session next = new Session(store, Sinks.empty());
         return Mono.using(
                 () -> handle.beforeClose(Mono.fromRunnable(next.end()::tryEmitEmpty)),
-                user -> store.watch(request.keys(), request.metadata())
+                user -> ComponentCode.guard(Flux.defer(() -> store.watch(request.keys(), request.metadata()))
                         .takeUntilOther(next.end().asMono())
                         .doOnNext(keys -> changed(next, keys))
-                        .then(),
+                        .then()),
                 Disposable::dispose);
     }
 
@@ -132,7 +133,7 @@ final class Watch implements Disposable {
         Session current = Objects.requireNonNull(session);
         Mono<Map<String, ConfigurationItem>> read = Mono.defer(
                 () -> current.store().get(taken.isAll() ? request.keys() : taken.keys(), request.metadata()));
-        return Handoff.fromIo(read, time.detachedScheduler())
+        return Handoff.fromIo(ComponentCode.guard(read), time.detachedScheduler())
                 .map(items -> compare(taken, items))
                 .onErrorResume(error -> {
                     interrupted(error);

@@ -23,9 +23,11 @@ import dev.inlay.resiliency.ResiliencyPolicies;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.ApplicationCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,7 +36,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 /** A component whose client library lacks a method fails whatever the runtime asks of it, and leaves no caller waiting. */
@@ -189,6 +193,36 @@ class UnlinkedLibraryTests {
         assertThat(interruption.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).contains(MESSAGE);
         subscription.cancel();
         registry.close().block(LIMIT);
+    }
+
+    @Test
+    void aLateErrorOfACancelledHandlerLeavesItsSubscriptionRunning() {
+        CompletableFuture<Void> work = new CompletableFuture<>();
+        Sinks.Empty<Void> timeout = Sinks.empty();
+        Mono<Void> handler = ApplicationCode.run(Mono.fromFuture(work, true));
+        CompletableFuture<Void> subscription = ComponentCode.guard(
+                        handler.takeUntilOther(timeout.asMono()).then(Mono.<Void>never()))
+                .toFuture();
+        timeout.tryEmitEmpty();
+
+        work.completeExceptionally(new NoClassDefFoundError("of the application"));
+
+        assertThat(subscription).isNotDone();
+    }
+
+    @Test
+    void aFutureIsCancelledIfItsCallIsCancelledWhileItBegins() {
+        CompletableFuture<String> request = new CompletableFuture<>();
+        CompletableFuture<Disposable> call = new CompletableFuture<>();
+
+        call.complete(ComponentCode.future(Place.class, () -> {
+                    call.join().dispose();
+                    return request;
+                })
+                .subscribe());
+
+        assertThatThrownBy(() -> request.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .isInstanceOf(CancellationException.class);
     }
 
     @Test

@@ -52,9 +52,9 @@ public final class ComponentCode {
 
     /** As {@link #blocking}, for a library that returns a future. A cancellation cancels the future. */
     public static <T> Mono<T> future(Class<?> owner, Callable<CompletableFuture<T>> call) {
-        return blocking(owner, call)
-                .doOnDiscard(CompletableFuture.class, unwanted -> unwanted.cancel(false))
-                .flatMap(Mono::fromFuture)
+        // Not after blocking(...), which would lose the future of a call that is cancelled while it begins.
+        return Mono.defer(() -> withClassLoaderOf(owner, call).flatMap(Mono::fromFuture))
+                .subscribeOn(Schedulers.boundedElastic())
                 .onErrorMap(LinkageError.class, UnlinkedLibraryException::new);
     }
 }

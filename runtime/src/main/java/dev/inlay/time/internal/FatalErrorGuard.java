@@ -163,7 +163,10 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
     @Override
     public void accept(Throwable dropped) {
         if (!failIfFatal(dropped)) {
-            Operators.onErrorDropped(dropped, Context.of(sink.contextView()));
+            // A call that has ended must not fail the guarded code around it, such as the subscription that it was for.
+            Context outer = Context.of(sink.contextView());
+            boolean endsOuterCall = Exceptions.isFatal(dropped) && of(outer) != null;
+            Operators.onErrorDropped(dropped, endsOuterCall ? Context.empty() : outer);
         }
     }
 

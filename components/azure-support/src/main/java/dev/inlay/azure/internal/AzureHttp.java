@@ -69,8 +69,7 @@ public final class AzureHttp implements HttpClient {
                     return ResponseBodies.read(parts, Integer.MAX_VALUE)
                             .map(bytes -> new WholeResponse(request, response.statusCode(), headers, bytes));
                 });
-        // The SDK decodes the response on a thread of the JDK's client, where a class that is missing would end no
-        // call.
+        // The SDK decodes on a thread of the JDK's client, where a missing class would leave the caller waiting.
         return ApplicationCode.deliver(answer);
     }
 

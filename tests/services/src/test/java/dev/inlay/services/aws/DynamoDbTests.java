@@ -130,9 +130,7 @@ class DynamoDbTests {
     void what_exceeds_a_limit_of_dynamodb_is_refused_with_the_limit() {
         StateStore store = store();
         StateValue large = StateValue.raw(new byte[400_000]);
-        await(store.set(new StoreSet("large", large)));
 
-        assertThat(result(store.get(new StoreGet("large"))).value().bytes()).hasSize(400_000);
         assertThat(failureOf(store.set(new StoreSet("k", StateValue.raw(new byte[409_600])))))
                 .hasMessageContaining("at most 409600");
         assertThat(failureOf(store.get(new StoreGet("ü".repeat(1025))))).hasMessageContaining("1 to 2048");

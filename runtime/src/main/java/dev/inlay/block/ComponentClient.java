@@ -89,9 +89,7 @@ public final class ComponentClient<C extends Component> {
 
         /** Calls the component under its resiliency policy, which may retry the call. */
         public <T> Mono<T> attempt(Supplier<Mono<T>> call) {
-            return throughPolicy(
-                    policies.forComponentOutbound(context.name(), rules.policies()),
-                    ComponentCode.guard(Mono.defer(call)));
+            return throughPolicy(policies.forComponentOutbound(context.name(), rules.policies()), call);
         }
     }
 
@@ -127,19 +125,26 @@ public final class ComponentClient<C extends Component> {
      *
      * @param name the component's name
      * @param operation its name in observations, as {@code get}
-     * @param notReady converts the error if the component does not become ready
+     * @param notReady converts the error if the component does not become ready, or if its library cannot be loaded
      * @param body prepares the request and calls {@link ReadyComponent#attempt}
      */
     public <T> Mono<T> call(
             String name, String operation, UnaryOperator<Throwable> notReady, Function<ReadyComponent, Mono<T>> body) {
         return Mono.defer(() -> {
             ComponentHandle<C> handle = find(name);
-            C ready = handle.ifReady();
-            Mono<T> result = ready != null
-                    ? observe(handle, ready, operation, body)
-                    : handle.whenReady().onErrorMap(notReady).flatMap(late -> observe(handle, late, operation, body));
+            Mono<T> result = Mono.defer(() -> {
+                C ready = handle.ifReady();
+                return ready != null
+                        ? observe(handle, ready, operation, body)
+                        : handle.whenReady()
+                                .onErrorMap(notReady)
+                                .flatMap(late -> observe(handle, late, operation, body));
+            });
             // A component that batches calls may complete one on the thread of another.
-            return Handoff.fromIo(result, handle.context().time().detachedScheduler());
+            return Handoff.guardedFromIo(
+                    result,
+                    handle.context().time().detachedScheduler(),
+                    fatal -> notReady.apply(ComponentCode.explain(fatal)));
         });
     }
 
@@ -153,12 +158,12 @@ public final class ComponentClient<C extends Component> {
                 () -> handle.explainingFailure(body.apply(new ReadyComponent(component, context))));
     }
 
-    private <T> Mono<T> throughPolicy(Policy policy, Mono<T> call) {
+    private <T> Mono<T> throughPolicy(Policy policy, Supplier<Mono<T>> call) {
         if (policy == Policy.none()) {
-            return call;
+            return call.get();
         }
         AtomicReference<@Nullable Throwable> rejection = new AtomicReference<>();
-        return policy.run(() -> call.onErrorResume(rules.isRejection(), error -> {
+        return policy.run(() -> call.get().onErrorResume(rules.isRejection(), error -> {
                     rejection.set(error);
                     return Mono.empty();
                 }))

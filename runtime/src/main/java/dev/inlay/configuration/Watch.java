@@ -133,7 +133,7 @@ final class Watch implements Disposable {
         Session current = Objects.requireNonNull(session);
         Mono<Map<String, ConfigurationItem>> read = Mono.defer(
                 () -> current.store().get(taken.isAll() ? request.keys() : taken.keys(), request.metadata()));
-        return Handoff.fromIo(ComponentCode.guard(read), time.detachedScheduler())
+        return Handoff.guardedFromIo(read, time.detachedScheduler(), ComponentCode::explain)
                 .map(items -> compare(taken, items))
                 .onErrorResume(error -> {
                     interrupted(error);

@@ -4,7 +4,6 @@ import dev.inlay.block.ComponentClient;
 import dev.inlay.block.ComponentSettings;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentLookup;
-import dev.inlay.component.internal.ComponentCode;
 import dev.inlay.error.ComponentError;
 import dev.inlay.error.ErrorCode;
 import dev.inlay.error.ErrorDetail;
@@ -401,11 +400,13 @@ final class StoreClient implements RawStateClient {
             // connection.
             Mono<T> result = transactions.isEmpty()
                     ? ready.attempt(call.attempt())
-                    : ComponentCode.guard(Mono.defer(call.attempt()));
-            return result.onErrorMap(call.failure()::apply)
-                    .onErrorMap(error -> error instanceof BulkStateException bulk
-                            ? bulkFailure(request, bulk, current.prefix())
-                            : request.failed(error));
+                    : call.attempt().get();
+            return result.onErrorMap(original -> {
+                Throwable error = call.failure().apply(original);
+                return error instanceof BulkStateException bulk
+                        ? bulkFailure(request, bulk, current.prefix())
+                        : request.failed(error);
+            });
         });
     }
 

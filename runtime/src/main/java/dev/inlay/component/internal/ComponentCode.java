@@ -17,10 +17,14 @@ public final class ComponentCode {
 
     /** For the runtime: subscribes to a call of a component. An error that Reactor takes for fatal fails the call. */
     public static <T> Mono<T> guard(Mono<T> call) {
-        return ApplicationCode.guard(call)
-                .onErrorMap(error -> FatalErrorException.unwrap(error) instanceof LinkageError cause
-                        ? new UnlinkedLibraryException(cause)
-                        : error);
+        return ApplicationCode.guard(call, ComponentCode::explain);
+    }
+
+    /** What a call fails with for an error that Reactor takes for fatal. */
+    public static RuntimeException explain(Throwable fatal) {
+        return fatal instanceof LinkageError error
+                ? new UnlinkedLibraryException(error)
+                : new FatalErrorException(fatal);
     }
 
     /**

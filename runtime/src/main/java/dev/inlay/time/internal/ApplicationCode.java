@@ -1,6 +1,7 @@
 package dev.inlay.time.internal;
 
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
@@ -40,6 +41,11 @@ public final class ApplicationCode {
     /** As {@link #run}, for code that takes its context from elsewhere. */
     public static <T> Mono<T> guard(Mono<T> code) {
         return Mono.create(sink -> new FatalErrorGuard<>(sink).subscribeTo(code, false));
+    }
+
+    /** The same, with a function that makes the failure for a fatal error. */
+    public static <T> Mono<T> guard(Mono<T> code, UnaryOperator<Throwable> failure) {
+        return Mono.create(sink -> new FatalErrorGuard<>(sink, failure, null).subscribeTo(code, false));
     }
 
     /** For a stream that guarded code writes or reads, while the other side has threads of its own. */

@@ -4,20 +4,23 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
+import reactor.core.Disposable;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Operators;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Subscribes to a publisher of the application, and fails its call if an operator throws a fatal error. Such an error is not signalled,
- * but unwinds the stack of whichever thread runs the operator. Reactor has no single place to catch it, so there are five:
+ * Subscribes to a publisher of the application or of a component, and fails its call if an operator throws a fatal error. Such an error is
+ * not signalled, but unwinds the stack of whichever thread runs the operator. Reactor has no single place to catch it, so there are five:
  *
  * <ul>
  *   <li>the subscription;
@@ -27,7 +30,7 @@ import reactor.util.context.ContextView;
  *   <li>sources that report it as dropped, such as {@code fromFuture}.
  * </ul>
  */
-final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable> {
+final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>, Disposable {
 
     private static final Context SIGNAL_FATAL_ERRORS = signalFatalErrors();
 
@@ -43,7 +46,10 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
 
     private final MonoSink<T> sink;
     private final Context context;
+    private final UnaryOperator<Throwable> failure;
+    private final @Nullable Scheduler detached;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private volatile boolean isCancelled;
     private volatile @Nullable Subscription subscription;
 
     /** Not volatile: a thread only ever finds itself here if it has written the field. */
@@ -53,9 +59,20 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
     private @Nullable Runnable immediate;
 
     FatalErrorGuard(MonoSink<T> sink) {
+        this(sink, FatalErrorException::new, null);
+    }
+
+    /**
+     * @param failure what the call fails with for a fatal error
+     * @param detached takes over a result as in {@link Handoff#fromIo}; null to stay on whichever thread has it
+     */
+    FatalErrorGuard(MonoSink<T> sink, UnaryOperator<Throwable> failure, @Nullable Scheduler detached) {
         this.sink = sink;
+        this.failure = failure;
+        this.detached = detached;
         this.context = Context.of(sink.contextView())
-                .putAll(SIGNAL_FATAL_ERRORS.put(DroppedErrors.KEY, this).readOnly());
+                .putAll(SIGNAL_FATAL_ERRORS.readOnly())
+                .put(DroppedErrors.KEY, this);
     }
 
     /** The context that {@code onErrorContinue} writes. Operators signal what its consumer throws. */
@@ -97,10 +114,7 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
     }
 
     void subscribeTo(Mono<T> code, boolean restoresContext) {
-        sink.onCancel(() -> {
-            hasEnded.set(true);
-            cancel();
-        });
+        sink.onCancel(this);
         subscribing = Thread.currentThread();
         try (CallerContext.Scope ignored = restoresContext ? CallerContext.restore(context) : null) {
             run(() -> code.subscribe(this));
@@ -133,9 +147,24 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
         try {
             cancel();
         } finally {
-            emit(() -> sink.error(FatalErrorException.wrap(Exceptions.unwrap(error))));
+            emit(() -> fail(Exceptions.unwrap(error)));
         }
         return true;
+    }
+
+    private void fail(Throwable error) {
+        // Reactor would log it as dropped.
+        if (!isCancelled) {
+            sink.error(Exceptions.isFatal(error) ? failure.apply(error) : error);
+        }
+    }
+
+    /** The subscriber has cancelled the call. */
+    @Override
+    public void dispose() {
+        isCancelled = true;
+        hasEnded.set(true);
+        cancel();
     }
 
     private void cancel() {
@@ -154,8 +183,10 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
     private void emit(Runnable signal) {
         if (Thread.currentThread() == subscribing) {
             immediate = signal;
-        } else {
+        } else if (detached == null || Handoff.isOnEventLoop()) {
             signal(sink, signal);
+        } else {
+            Handoff.execute(detached, () -> signal(sink, signal));
         }
     }
 
@@ -180,6 +211,8 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
         subscription = upstream;
         if (hasEnded.get()) {
             upstream.cancel();
+        } else if (Thread.currentThread() == subscribing) {
+            upstream.request(Long.MAX_VALUE);
         } else {
             run(() -> upstream.request(Long.MAX_VALUE));
         }
@@ -192,7 +225,7 @@ final class FatalErrorGuard<T> implements CoreSubscriber<T>, Consumer<Throwable>
 
     @Override
     public void onError(Throwable error) {
-        end(() -> sink.error(FatalErrorException.wrap(error)));
+        end(() -> fail(error));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.inlay.time.internal;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
@@ -37,6 +38,16 @@ public final class Handoff {
         return detached instanceof ControlledScheduler controlled ? controlled.work(() -> "", moved) : moved;
     }
 
+    /**
+     * As {@link #fromIo} after {@link ApplicationCode#guard}. One operator does both, because every call of a component takes it.
+     *
+     * @param failure what the call fails with for an error that Reactor takes for fatal
+     */
+    public static <T> Mono<T> guardedFromIo(Mono<T> result, Scheduler detached, UnaryOperator<Throwable> failure) {
+        Mono<T> moved = Mono.create(sink -> new FatalErrorGuard<>(sink, failure, detached).subscribeTo(result, false));
+        return detached instanceof ControlledScheduler controlled ? controlled.work(() -> "", moved) : moved;
+    }
+
     /** Stays on whichever thread has the result. */
     static <T> Mono<T> inPlace(Mono<T> result) {
         return Mono.create(sink -> new Relay<>(sink, null, true).subscribeTo(result));
@@ -49,14 +60,19 @@ public final class Handoff {
 
     /** Runs a task on a thread that belongs to no caller: at once if this is an event loop, otherwise on the scheduler. */
     public static void run(Runnable task, Scheduler detached) {
-        if (Relay.isEventLoop(Thread.currentThread())) {
+        if (isOnEventLoop()) {
             task.run();
         } else {
             execute(detached, task);
         }
     }
 
-    private static void execute(Scheduler detached, Runnable task) {
+    static boolean isOnEventLoop() {
+        return (Thread.currentThread() instanceof FastThreadLocalThread || DetachedScheduler.isCurrentThread())
+                && !CallerContext.isRestored();
+    }
+
+    static void execute(Scheduler detached, Runnable task) {
         // A test that controls the time would not know of a task on the shared scheduler.
         Scheduler controlled = detached == DetachedScheduler.INSTANCE ? ControlledScheduler.CURRENT.get() : null;
         try {
@@ -134,17 +150,11 @@ public final class Handoff {
         }
 
         private void emit(Runnable signal) {
-            Thread current = Thread.currentThread();
-            if (detached == null || current == subscribing || (staysOnEventLoop && isEventLoop(current))) {
+            if (detached == null || Thread.currentThread() == subscribing || (staysOnEventLoop && isOnEventLoop())) {
                 FatalErrorGuard.signal(context, signal);
             } else {
                 execute(detached, () -> FatalErrorGuard.signal(context, signal));
             }
-        }
-
-        private static boolean isEventLoop(Thread current) {
-            return (current instanceof FastThreadLocalThread || DetachedScheduler.isCurrentThread())
-                    && !CallerContext.isRestored();
         }
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Puts the packaged libraries of this build into a Maven repository, as {@code ./mvnw install} does, but without another build. */
@@ -42,8 +41,13 @@ final class Libraries {
         if (Files.exists(jar)) {
             Files.copy(jar, folder.resolve(artifact + "-" + VERSION + ".jar"));
         }
-        for (MatchResult child : MODULE.matcher(pom).results().toList()) {
-            install(module.resolve(child.group(1)), repository);
+        // Several profiles can name the same module.
+        for (String child : MODULE.matcher(pom)
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList()) {
+            install(module.resolve(child), repository);
         }
     }
 }

@@ -37,7 +37,9 @@ public record ApiConfiguration(
      * Reads the Configurations from files. Blocks, so it must not be called on an event loop.
      *
      * @throws InvalidManifestException with all faults in these settings
+     * @deprecated use {@link #of(Manifests, UnaryOperator)}; the API must not depend on the package that assembles the runtime
      */
+    @Deprecated
     public static ApiConfiguration read(RuntimeOptions options, UnaryOperator<@Nullable String> environment) {
         return of(Manifests.read(options.app(), options.resourcesPaths(), options.configPaths()), environment);
     }

@@ -7,11 +7,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -20,6 +23,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.inlay.RuntimeOptions;
+import dev.inlay.api.ApiConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +107,8 @@ class ArchitectureTests {
             .beFreeOfCycles()
             // Component modules share the package prefix dev.inlay.component, but are separate modules.
             .ignoreDependency(resideInAnyPackage(COMPONENT_MODULES), alwaysTrue())
+            // In the signature of the deprecated method read, which was released and so cannot be removed.
+            .ignoreDependency(ApiConfiguration.class, RuntimeOptions.class)
             .because("it must be possible to understand a building block without the others");
 
     @ArchTest
@@ -227,6 +234,30 @@ class ArchitectureTests {
             .resideOutsideOfPackages("dev.inlay.protocol..")
             .should(beInNullMarkedPackages())
             .because("NullAway does not check packages without the annotation");
+
+    @ArchTest
+    static void theRulesSeeEveryModuleThatTheyName(JavaClasses classes) {
+        assertThat(COMPONENT_MODULES).allMatch(name -> classes.stream().anyMatch(resideInAPackage(name)));
+        assertThat(List.of(STARTER, TEST_SUPPORT, "dev.inlay.controlplane..", "dev.inlay.sidecar.."))
+                .allMatch(name -> classes.stream().anyMatch(resideInAPackage(name)));
+    }
+
+    @ArchTest
+    static void theRootPackageCanBePartOfACycle(JavaClasses classes) {
+        ArchRule withoutExceptions = slices().assignedFrom(new Packages("dev.inlay.", name -> true))
+                .should()
+                .beFreeOfCycles();
+
+        assertThatThrownBy(() -> withoutExceptions.check(classes.that(resideInAnyPackage("dev.inlay", "dev.inlay.api"))))
+                .hasMessageContaining("ApiConfiguration.read");
+    }
+
+    @ArchTest
+    static void aRuleThatMatchesNoClassFails(JavaClasses classes) {
+        ArchRule rule = classes().that().haveSimpleName("Misspelled").should().bePublic();
+
+        assertThatThrownBy(() -> rule.check(classes)).hasMessageContaining("failed to check any classes");
+    }
 
     private static DescribedPredicate<JavaAccess<?>> readsAClockOrSleeps() {
         Set<String> forbidden = Set.of(

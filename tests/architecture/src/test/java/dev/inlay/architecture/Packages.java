@@ -6,8 +6,8 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.function.Predicate;
 
 /**
- * A slice for each package directly below a parent, with its subpackages. ArchUnit's {@code matching} would compile its pattern again
- * for every dependency.
+ * A slice for each package directly below a parent, with its subpackages, and one for the classes of the parent itself. ArchUnit's
+ * {@code matching} would compile its pattern again for every dependency.
  *
  * @param parent with a dot at its end
  * @param isSlice gets the full name of the package
@@ -17,7 +17,7 @@ record Packages(String parent, Predicate<String> isSlice) implements SliceAssign
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass type) {
         String name = type.getPackageName() + ".";
-        int end = name.indexOf('.', parent.length());
+        int end = name.equals(parent) ? name.length() - 1 : name.indexOf('.', parent.length());
         return name.startsWith(parent) && end > 0 && isSlice.test(name.substring(0, end))
                 ? SliceIdentifier.of(name.substring(0, end))
                 : SliceIdentifier.ignore();

@@ -1,6 +1,7 @@
 package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.RuntimeOptions;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.ApiConfiguration;
@@ -62,8 +63,10 @@ public class InlayApiAutoConfiguration {
         if (clusterManifests != null) {
             return ApiConfiguration.of(clusterManifests, environment::getProperty);
         }
-        return ApiConfiguration.read(
-                new RuntimePropertiesMapper(properties, environment).runtimeOptions(app), environment::getProperty);
+        RuntimeOptions options = new RuntimePropertiesMapper(properties, environment).runtimeOptions(app);
+        return ApiConfiguration.of(
+                Manifests.read(options.app(), options.resourcesPaths(), options.configPaths()),
+                environment::getProperty);
     }
 
     @Bean

@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
  * instance is running, there is a single call for all of them.
  *
  * <p>By default, a change takes effect immediately, even if the caller's database transaction is rolled back later.
- * With {@code inlay.outbox.jobs=true}, the change is part of that transaction.
+ * With {@code inlay.defaults=2} or {@code inlay.outbox.jobs=true}, the change is part of that transaction.
  *
  * <p>A method sends its request when its result is subscribed to, and signals the exceptions that it documents as the
  * error of that result. The client is thread-safe.

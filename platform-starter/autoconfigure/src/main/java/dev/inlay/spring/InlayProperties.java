@@ -52,6 +52,8 @@ import org.springframework.util.unit.DataSize;
  *     application if the application has a mapper or a web stack of its own, otherwise to standard.
  * @param cluster Settings of the cluster that several instances form through their database, without a control plane.
  * @param workflows Settings of workflows.
+ * @param defaults Version of the defaults of other properties: 1 for the original ones, or 2, which is recommended. A property
+ *     that the application sets keeps its value.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -79,7 +81,8 @@ public record InlayProperties(
         @DefaultValue("0s") Duration shutdownDelay,
         @Nullable Mapper jsonMapper,
         @DefaultValue Cluster cluster,
-        @DefaultValue Workflows workflows) {
+        @DefaultValue Workflows workflows,
+        @DefaultValue("1") int defaults) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -90,6 +93,62 @@ public record InlayProperties(
         APPLICATION,
         /** Inlay's own, see {@link dev.inlay.codec.JsonCodec#standard()}. */
         STANDARD
+    }
+
+    /** Properties with version 1 of the defaults. */
+    public InlayProperties(
+            boolean enabled,
+            boolean isolated,
+            @Nullable String appId,
+            @Nullable String namespace,
+            List<String> resourcesPaths,
+            List<String> configPaths,
+            Map<String, Component> components,
+            State state,
+            Pubsub pubsub,
+            Invoke invoke,
+            Actors actors,
+            Outbox outbox,
+            Inbox inbox,
+            @Nullable NameResolution nameResolution,
+            @Nullable Integer internalGrpcPort,
+            @Nullable String hostAddress,
+            Api api,
+            Kubernetes kubernetes,
+            DataSize maxBodySize,
+            Duration shutdownGrace,
+            Duration healthTimeout,
+            Duration shutdownDelay,
+            @Nullable Mapper jsonMapper,
+            Cluster cluster,
+            Workflows workflows) {
+        this(
+                enabled,
+                isolated,
+                appId,
+                namespace,
+                resourcesPaths,
+                configPaths,
+                components,
+                state,
+                pubsub,
+                invoke,
+                actors,
+                outbox,
+                inbox,
+                nameResolution,
+                internalGrpcPort,
+                hostAddress,
+                api,
+                kubernetes,
+                maxBodySize,
+                shutdownGrace,
+                healthTimeout,
+                shutdownDelay,
+                jsonMapper,
+                cluster,
+                workflows,
+                1);
     }
 
     /** Properties with the default settings of workflows. */
@@ -527,7 +586,8 @@ public record InlayProperties(
      *     application uses Flyway or Liquibase, and for databases that are not the primary one.
      * @param pollInterval Interval to look for events of other instances. An instance sends its own events at once.
      * @param jobs Whether jobs that are scheduled or deleted in a database transaction are changed through the outbox, after the
-     *     commit. Otherwise they are changed at once.
+     *     commit. Otherwise they are changed at once. With inlay.defaults=2, defaults to true in databases that have the
+     *     table of the outbox.
      */
     public record Outbox(
             @DefaultValue("true") boolean enabled,

@@ -18,14 +18,16 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Jobs and events of transactions in a slice for JPA, with virtual time. */
 @JpaSlice
 @AutoConfigureInlay
 @Import(NoteSliceTests.Notes.class)
-@TestPropertySource(properties = "inlay.outbox.jobs=true")
+@TestPropertySource(properties = "inlay.defaults=2")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class NoteSliceTests {
 
@@ -64,6 +66,16 @@ class NoteSliceTests {
             entities.remove(entities.find(Note.class, title));
             events.blocking().publish("pubsub", "expired", title);
         }
+    }
+
+    @Test
+    void a_rollback_takes_a_job_back(@Autowired JobClient jobs, @Autowired PlatformTransactionManager transactions) {
+        new TransactionTemplate(transactions).executeWithoutResult(status -> {
+            jobs.blocking().schedule("rolled back", JobOptions.after(Duration.ofDays(7)));
+            status.setRollbackOnly();
+        });
+
+        assertThat(jobs.blocking().get("rolled back")).isNull();
     }
 
     @Test

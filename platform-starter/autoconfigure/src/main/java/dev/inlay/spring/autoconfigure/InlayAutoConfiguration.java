@@ -11,6 +11,7 @@ import dev.inlay.internal.http.AppMiddleware;
 import dev.inlay.spring.AppIdentityResolver;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
+import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
@@ -29,14 +30,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
@@ -63,6 +67,12 @@ import org.springframework.core.env.Environment;
 public class InlayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(InlayAutoConfiguration.class);
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static VersionedDefaults inlayVersionedDefaults(ConfigurableApplicationContext context) {
+        return new VersionedDefaults(context.getEnvironment());
+    }
 
     @Bean
     @ConditionalOnMissingBean

@@ -3,12 +3,15 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.sql.ApplicationDatabases;
 import dev.inlay.spring.internal.sql.TableCreation;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.spring.outbox.Inbox;
@@ -27,6 +30,7 @@ import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.spi.ConnectionFactory;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -85,7 +89,25 @@ public class InlayOutboxAutoConfiguration {
     @Bean
     @ConditionalOnBean(name = LazyPublishers.CLIENT)
     LazyPublishers inlayLazyPublishers(ConfigurableListableBeanFactory beans) {
-        return new LazyPublishers(beans);
+        return new LazyPublishers(beans, LazyPublishers.CLIENT, Set.of(PublishClient.class, BlockingPublishClient.class));
+    }
+
+    @Bean
+    @Conditional(OnDatabase.class)
+    @ConditionalOnProperty(name = "inlay.outbox.enabled", matchIfMissing = true)
+    LazyPublishers inlayLazyJobPublishers(ConfigurableListableBeanFactory beans) {
+        return new LazyPublishers(beans, "inlayJobClient", Set.of(JobClient.class, BlockingJobClient.class));
+    }
+
+    @Bean
+    @Conditional(OnDatabase.class)
+    ApplicationDatabases inlayApplicationDatabases(
+            ObjectProvider<JdbcDatabases> jdbc, ObjectProvider<R2dbcDatabase> r2dbc, ListableBeanFactory beans) {
+        return () -> Stream.<SqlDatabase>concat(
+                                jdbc.stream().flatMap(each -> each.all().stream()),
+                                r2dbc.stream()
+                                        .flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
+                        .toList();
     }
 
     /** Never lazy, because the outbox must apply what was committed before a crash, whether or not a bean uses jobs again. */
@@ -104,8 +126,7 @@ public class InlayOutboxAutoConfiguration {
     @Conditional(OnDatabase.class)
     @ConditionalOnProperty(name = "inlay.outbox.enabled", matchIfMissing = true)
     Outbox inlayOutbox(
-            ObjectProvider<JdbcDatabases> jdbc,
-            ObjectProvider<R2dbcDatabase> r2dbc,
+            ApplicationDatabases databases,
             InlayRuntime runtime,
             AppIdentity app,
             InlayProperties properties,
@@ -120,11 +141,7 @@ public class InlayOutboxAutoConfiguration {
                 pubsub -> isInMemory(properties, pubsub));
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
-                Stream.<SqlDatabase>concat(
-                                jdbc.stream().flatMap(each -> each.all().stream()),
-                                r2dbc.stream()
-                                        .flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
-                        .toList(),
+                databases.all(),
                 settings,
                 runtime.client(EventPreparation.class),
                 broker,

@@ -1,11 +1,10 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.pubsub.BlockingPublishClient;
-import dev.inlay.pubsub.PublishClient;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.CannotLoadBeanClassException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -23,16 +22,21 @@ final class LazyPublishers implements SmartInitializingSingleton {
     static final String CLIENT = "inlayPublishClient";
 
     private final ConfigurableListableBeanFactory beans;
+    private final String client;
+    private final Set<Class<?>> clientTypes;
 
-    LazyPublishers(ConfigurableListableBeanFactory beans) {
+    /** @param client the bean that writes events or changes of jobs, which is created if a bean depends on one of the types */
+    LazyPublishers(ConfigurableListableBeanFactory beans, String client, Set<Class<?>> clientTypes) {
         this.beans = beans;
+        this.client = client;
+        this.clientTypes = clientTypes;
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        if (!beans.containsSingleton(CLIENT)
+        if (beans.containsBeanDefinition(client) && !beans.containsSingleton(client)
                 && Arrays.stream(beans.getBeanDefinitionNames()).anyMatch(this::willPublish)) {
-            beans.getBean(CLIENT);
+            beans.getBean(client);
         }
     }
 
@@ -45,8 +49,8 @@ final class LazyPublishers implements SmartInitializingSingleton {
             Class<?> type = beans.getType(bean, false);
             Method factory = definition instanceof RootBeanDefinition root ? root.getResolvedFactoryMethod() : null;
             return (factory != null
-                            && Arrays.stream(factory.getParameterTypes()).anyMatch(LazyPublishers::isClient))
-                    || (type != null && dependencies(type).anyMatch(LazyPublishers::isClient));
+                            && Arrays.stream(factory.getParameterTypes()).anyMatch(clientTypes::contains))
+                    || (type != null && dependencies(type).anyMatch(clientTypes::contains));
         } catch (LinkageError | CannotLoadBeanClassException optionalLibrary) {
             // A bean that is never created may refer to classes that are missing.
             return false;
@@ -60,9 +64,5 @@ final class LazyPublishers implements SmartInitializingSingleton {
                 .flatMap(declaring -> Arrays.stream(declaring.getDeclaredFields()))
                 .map(Field::getType);
         return Stream.concat(parameters, fields);
-    }
-
-    private static boolean isClient(Class<?> type) {
-        return type == PublishClient.class || type == BlockingPublishClient.class;
     }
 }

@@ -90,11 +90,26 @@ public final class Outbox implements DatabaseService {
 
     /** The client for the application's jobs, which takes part in transactions. */
     public JobClient jobClient(InlayRuntime runtime) {
-        Mono<Boolean> isInTransaction = ofTransaction().hasElement().doOnNext(isActive -> {
-            if (!isActive) {
-                warnIfInOtherTransaction("A job was changed", "change it");
+        return jobClient(runtime, relay -> Mono.just(true));
+    }
+
+    /** For an application that has not asked for the outbox itself, and whose migrations may therefore lack the table. */
+    JobClient jobClientWithOptionalTable(InlayRuntime runtime) {
+        EarlyJobWarning warning = new EarlyJobWarning(
+                "the database has no table for the outbox",
+                "add the tables of the outbox to a migration, or set inlay.outbox.create-tables=true");
+        return jobClient(runtime, relay -> relay.mayHaveTable().doOnNext(hasTable -> {
+            if (!hasTable) {
+                warning.log();
             }
-        });
+        }));
+    }
+
+    private JobClient jobClient(InlayRuntime runtime, Function<OutboxRelay, Mono<Boolean>> isUsable) {
+        Mono<Boolean> isInTransaction = ofTransaction().flatMap(isUsable).switchIfEmpty(Mono.fromSupplier(() -> {
+            warnIfInOtherTransaction("A job was changed", "change it");
+            return false;
+        }));
         return runtime.client(JobChanges.class)
                 .client(isInTransaction, change -> ofTransaction().single().flatMap(relay -> relay.store(change)));
     }

@@ -6,6 +6,7 @@ import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.time.BlockingCalls;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.time.Duration;
@@ -89,6 +90,23 @@ final class OutboxRelay {
 
     boolean isTableMissing() {
         return state == TableState.MISSING;
+    }
+
+    /**
+     * False if the table is missing. A bean may ask while it is initialized, before the start has created the table or looked for
+     * it, so this does that if necessary. Stays on the thread of a JDBC transaction.
+     */
+    Mono<Boolean> mayHaveTable() {
+        if (state != TableState.UNKNOWN) {
+            return Mono.just(!isTableMissing());
+        }
+        // Detached from the caller, whose reactive transaction a failed statement would end.
+        Mono<Boolean> check = Mono.fromFuture(() -> checkTable().toFuture(), true)
+                .thenReturn(true)
+                .onErrorResume(error -> Mono.just(!(error instanceof MissingTableException)));
+        return database instanceof JdbcDatabase
+                ? Mono.fromCallable(() -> BlockingCalls.await(check, "a change of a job in a JDBC transaction", "R2DBC"))
+                : check;
     }
 
     /**

@@ -103,6 +103,14 @@ final class OutboxTable {
         return schema.exists();
     }
 
+    /** Whether the table exists and has events for a component, rejected or not. */
+    Mono<Boolean> existsWith(String pubsub) {
+        return schema.isSupported()
+                .flatMap(isSupported -> isSupported ? exists() : Mono.just(false))
+                .flatMap(exists -> exists ? count() : Mono.just(List.<Group>of()))
+                .map(groups -> groups.stream().anyMatch(group -> group.pubsub().equals(pubsub)));
+    }
+
     /** Adds an event in the caller's transaction. */
     Mono<Void> add(PublishRequest event, Instant now) {
         String key = new BrokerMessage(event.topic(), event.data(), event.metadata()).key();

@@ -98,6 +98,12 @@ final class Schema {
         return new ApplicationMigrationTarget(database, null).hasTable(table);
     }
 
+    Mono<Boolean> isSupported() {
+        return format().subscribeOn(Schedulers.boundedElastic())
+                .hasElement()
+                .onErrorReturn(UnsupportedDatabaseException.class, false);
+    }
+
     /** Another instance may do the same, so errors only count if the version is not current afterwards. */
     private Mono<Integer> migrate(Migrator migrator, int found) {
         return migrator.migrate()

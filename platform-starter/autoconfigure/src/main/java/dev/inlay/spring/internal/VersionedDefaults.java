@@ -1,0 +1,93 @@
+package dev.inlay.spring.internal;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * Adds the defaults that {@code inlay.defaults} selects to the environment. It does so just before {@code InlayProperties} is bound,
+ * because only then are all property sources known. Conditions are evaluated earlier, so code must read these properties from that bean.
+ */
+public final class VersionedDefaults implements ConfigurationPropertiesBindHandlerAdvisor {
+
+    /** The default of a property in a version and all later ones. */
+    record Change(int version, String property, String value) {}
+
+    /** In the order of the versions. A test compares the rows with those in docs/upgrading.md. */
+    static final List<Change> CHANGES = List.of(new Change(2, "inlay.outbox.jobs", "true"));
+
+    private static final String PROPERTY = "inlay.defaults";
+    private static final String SOURCE_NAME = "inlayVersionedDefaults";
+    private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("inlay");
+
+    private final ConfigurableEnvironment environment;
+
+    public VersionedDefaults(ConfigurableEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Whether the application has set the property itself. If so, it needs no warning about a default. */
+    public static boolean isExplicit(Environment environment, String property) {
+        PropertySource<?> defaults = environment instanceof ConfigurableEnvironment configurable
+                ? configurable.getPropertySources().get(SOURCE_NAME)
+                : null;
+        return environment.containsProperty(property) && (defaults == null || !defaults.containsProperty(property));
+    }
+
+    @Override
+    public BindHandler apply(BindHandler parent) {
+        return new AbstractBindHandler(parent) {
+            @Override
+            public <T> @Nullable Bindable<T> onStart(
+                    ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+                if (ROOT.equals(name)) {
+                    addDefaults(context.getBinder());
+                }
+                return super.onStart(name, target, context);
+            }
+        };
+    }
+
+    private void addDefaults(Binder binder) {
+        // A child context inherits the sources of its parent, and may select another version.
+        environment.getPropertySources().remove(SOURCE_NAME);
+        int version = version(binder);
+        Map<String, Object> defaults = new LinkedHashMap<>();
+        for (Change change : CHANGES) {
+            if (change.version() <= version
+                    && !binder.bind(change.property(), String.class).isBound()) {
+                defaults.put(change.property(), change.value());
+            }
+        }
+        if (!defaults.isEmpty()) {
+            environment.getPropertySources().addLast(new MapPropertySource(SOURCE_NAME, defaults));
+        }
+    }
+
+    private static int version(Binder binder) {
+        String value = binder.bind(PROPERTY, String.class).orElseGet(() -> "1");
+        int latest = CHANGES.get(CHANGES.size() - 1).version();
+        return IntStream.rangeClosed(1, latest)
+                .filter(version -> Integer.toString(version).equals(value.strip()))
+                .findFirst()
+                .orElseThrow(() -> new InvalidConfigurationPropertyValueException(
+                        PROPERTY,
+                        value,
+                        "This release of Inlay has no such version of the defaults. Set it to " + latest
+                                + " for the recommended defaults or to 1 for the original ones, or upgrade Inlay."));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.internal.JobChanges;
+import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.VersionedDefaults;
+import dev.inlay.spring.internal.sql.ApplicationDatabases;
+import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.time.TimeSource;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * {@link AutoConfiguration Auto-configuration} for the jobs of an application that has a database, and does not itself set
+ * {@code inlay.outbox.jobs=true}. The beans are lazy, so that the database of an application without jobs is left alone.
+ */
+@AutoConfiguration(
+        afterName = "dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration",
+        beforeName = "dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
+@ConditionalOnClass(PlatformTransactionManager.class)
+@ConditionalOnBean(ApplicationDatabases.class)
+class InlayJobTransactionAutoConfiguration {
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    JobClient inlayJobClient(
+            InlayRuntime runtime,
+            InlayProperties properties,
+            Environment environment,
+            ObjectProvider<Outbox> outbox,
+            ObjectProvider<StoredJobWatcher> watcher) {
+        boolean isExplicit = VersionedDefaults.isExplicit(environment, "inlay.outbox.jobs");
+        Outbox used = properties.outbox().jobs() ? outbox.getIfAvailable() : null;
+        if (used != null) {
+            return isExplicit ? used.jobClient(runtime) : used.jobClientWithOptionalTable(runtime);
+        }
+        // Creating the bean starts it.
+        watcher.getIfAvailable();
+        if (isExplicit) {
+            return runtime.client(JobClient.class);
+        }
+        EarlyJobWarning warning = properties.outbox().enabled()
+                ? new EarlyJobWarning(
+                        "inlay.outbox.jobs is false by default", "set inlay.defaults=2 or inlay.outbox.jobs=true")
+                : new EarlyJobWarning(
+                        "the outbox is disabled", "set inlay.outbox.enabled=true and inlay.outbox.jobs=true");
+        return warning.immediateClient(runtime.client(JobChanges.class));
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnBean(Outbox.class)
+    StoredJobWatcher inlayStoredJobWatcher(
+            ApplicationDatabases databases,
+            AppIdentity app,
+            InlayProperties properties,
+            OutboxLifecycle lifecycle,
+            ListableBeanFactory beans) {
+        OutboxSettings settings = new OutboxSettings(
+                app.appId(),
+                properties.outbox().table(),
+                database -> false,
+                properties.outbox().pollInterval(),
+                pubsub -> false);
+        StoredJobWatcher watcher = new StoredJobWatcher(
+                databases::all,
+                settings,
+                () -> lifecycle.outbox().findAny().isPresent(),
+                () -> beans.getBean(Outbox.class),
+                TimeSource.system());
+        // An isolated application keeps its jobs in memory, where those of other instances would be lost.
+        return properties.isolated() ? watcher : lifecycle.use(watcher);
+    }
+}

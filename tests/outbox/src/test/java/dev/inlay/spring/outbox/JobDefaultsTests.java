@@ -1,0 +1,257 @@
+package dev.inlay.spring.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.job.BlockingJobClient;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
+import dev.inlay.job.ScheduledJob;
+import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
+import io.r2dbc.spi.ConnectionFactories;
+import io.r2dbc.spi.ConnectionFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Jobs in transactions with each version of the defaults. The contexts have only the runtime and a database. */
+@ExtendWith(OutputCaptureExtension.class)
+class JobDefaultsTests {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final JobOptions LATER = JobOptions.after(Duration.ofDays(1));
+    private static final String VERSION_2 = "inlay.defaults=2";
+    private static final String NO_TABLES = "inlay.outbox.create-tables=false";
+
+    @Lazy
+    record LazyUser(JobClient jobs) {}
+
+    static class EarlyUser {
+
+        EarlyUser(JobClient jobs, JdbcTransactionManager manager) {
+            new TransactionTemplate(manager).executeWithoutResult(status -> jobs.blocking().schedule("early", LATER));
+        }
+    }
+
+    @TempDir
+    Path folder;
+
+    private final DataSource database =
+            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    private final JdbcTemplate sql = new JdbcTemplate(database);
+    private final JdbcTransactionManager manager = new JdbcTransactionManager(database);
+
+    private ApplicationContextRunner application(String... properties) {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        InlayAutoConfiguration.class,
+                        InlayOutboxAutoConfiguration.class,
+                        InlayJobTransactionAutoConfiguration.class))
+                .withPropertyValues(
+                        "spring.application.name=shop",
+                        "HOME=" + folder,
+                        "inlay.pubsub.embedded=false",
+                        "inlay.outbox.poll-interval=5ms",
+                        "inlay.state.path=" + folder.resolve(UUID.randomUUID() + ".db"))
+                .withPropertyValues(properties);
+    }
+
+    private ApplicationContextRunner withJdbc(String... properties) {
+        return application(properties)
+                .withBean(DataSource.class, () -> database)
+                .withBean(JdbcTransactionManager.class, () -> manager);
+    }
+
+    private static BlockingJobClient jobs(ApplicationContext context) {
+        return context.getBean(JobClient.class).blocking();
+    }
+
+    /** Not through the bean, so that looking starts nothing. */
+    private static List<String> names(ApplicationContext context) {
+        return context.getBean(InlayRuntime.class).client(JobClient.class).blocking().list().stream()
+                .map(ScheduledJob::name)
+                .toList();
+    }
+
+    private static void awaitJobs(ApplicationContext context, String... names) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(names(context)).containsExactlyInAnyOrder(names));
+    }
+
+    private static List<String> warnings(CapturedOutput log) {
+        return log.getAll().lines().filter(line -> line.matches(".*WARN.*inlay.outbox.jobs.*")).toList();
+    }
+
+    private List<String> tables() {
+        return sql.queryForList(
+                "SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_NAME LIKE 'INLAY%'", String.class);
+    }
+
+    private void commit(Runnable work) {
+        new TransactionTemplate(manager).executeWithoutResult(status -> work.run());
+    }
+
+    private void rollBack(Runnable work) {
+        new TransactionTemplate(manager).executeWithoutResult(status -> {
+            work.run();
+            status.setRollbackOnly();
+        });
+    }
+
+    private void assertImmediateWhereNoCommitIsAwaited(ApplicationContext context) {
+        BlockingJobClient jobs = jobs(context);
+        jobs.schedule("now-outside", LATER);
+        rollBack(() -> context.getBean(JobClient.class).immediately().blocking().schedule("now-asked", LATER));
+        TransactionTemplate reading = new TransactionTemplate(manager);
+        reading.setReadOnly(true);
+        reading.executeWithoutResult(status -> jobs.schedule("now-reading", LATER));
+        commit(() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                jobs.schedule("now-committed", LATER);
+            }
+
+            /** Where Spring calls a {@code TransactionalEventListener}. */
+            @Override
+            public void afterCompletion(int status) {
+                jobs.schedule("now-completed", LATER);
+            }
+        }));
+        assertThat(names(context)).contains("now-outside", "now-asked", "now-reading", "now-committed", "now-completed");
+        jobs.deleteAll("now-");
+    }
+
+    @Test
+    void version_1_changes_jobs_at_once_and_warns_once_when_that_can_do_harm(CapturedOutput log) {
+        withJdbc().run(context -> {
+            assertImmediateWhereNoCommitIsAwaited(context);
+            assertThat(warnings(log)).isEmpty();
+
+            rollBack(() -> jobs(context).delete("any"));
+            assertThat(warnings(log)).singleElement().asString().contains(VERSION_2);
+            rollBack(() -> jobs(context).schedule("rolled back", LATER));
+
+            assertThat(names(context)).containsExactly("rolled back");
+            assertThat(warnings(log)).hasSize(1);
+            assertThat(tables()).isEmpty();
+        });
+    }
+
+    @Test
+    void version_1_warns_in_a_reactive_transaction(CapturedOutput log) {
+        ConnectionFactory connections = ConnectionFactories.get("r2dbc:h2:mem:///" + UUID.randomUUID());
+        application().withBean(ConnectionFactory.class, () -> connections).run(context -> {
+            TransactionalOperator.create(new R2dbcTransactionManager(connections))
+                    .transactional(context.getBean(JobClient.class).schedule("reactive", LATER))
+                    .block(LIMIT);
+
+            assertThat(names(context)).containsExactly("reactive");
+            assertThat(warnings(log)).hasSize(1);
+        });
+    }
+
+    @Test
+    void an_application_that_chooses_the_old_default_is_not_warned(CapturedOutput log) {
+        withJdbc("inlay.outbox.jobs=false").run(context -> {
+            rollBack(() -> jobs(context).schedule("rolled back", LATER));
+
+            assertThat(names(context)).containsExactly("rolled back");
+            assertThat(warnings(log)).isEmpty();
+        });
+    }
+
+    @Test
+    void version_2_makes_jobs_part_of_transactions_even_while_beans_are_created(CapturedOutput log) {
+        withJdbc(VERSION_2).withBean(EarlyUser.class).run(context -> {
+            assertImmediateWhereNoCommitIsAwaited(context);
+            rollBack(() -> jobs(context).schedule("rolled back", LATER));
+            commit(() -> {
+                jobs(context).schedule("committed", LATER);
+                assertThat(names(context)).doesNotContain("committed");
+            });
+
+            awaitJobs(context, "early", "committed");
+            assertThat(warnings(log)).isEmpty();
+        });
+    }
+
+    @Test
+    void version_2_schedules_jobs_without_a_database() {
+        application(VERSION_2).run(context -> {
+            jobs(context).schedule("any", LATER);
+
+            assertThat(names(context)).containsExactly("any");
+        });
+    }
+
+    @Test
+    void version_2_schedules_jobs_with_the_outbox_disabled_and_says_that_they_do_not_wait(CapturedOutput log) {
+        withJdbc(VERSION_2, "inlay.outbox.enabled=false").withBean(EarlyUser.class).run(context -> {
+            assertThat(names(context)).containsExactly("early");
+            assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.enabled=true");
+        });
+    }
+
+    @Test
+    void missing_tables_are_a_warning_unless_the_application_has_asked_for_the_outbox(CapturedOutput log) {
+        withJdbc(VERSION_2, NO_TABLES).withBean(EarlyUser.class).run(context -> {
+            commit(() -> jobs(context).schedule("late", LATER));
+
+            assertThat(names(context)).containsExactlyInAnyOrder("early", "late");
+            assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.create-tables=true");
+        });
+        withJdbc(VERSION_2, NO_TABLES, "inlay.outbox.jobs=true")
+                .run(context -> assertThatExceptionOfType(MissingTableException.class)
+                        .isThrownBy(() -> commit(() -> jobs(context).schedule("refused", LATER))));
+    }
+
+    /** Each instance has a scheduler of its own here, which shows who has applied a change. */
+    @Test
+    void changes_that_version_2_has_left_in_the_outbox_are_applied_by_either_version() {
+        withJdbc().withBean(LazyUser.class).run(beside -> {
+            withJdbc(VERSION_2).run(crashing -> {
+                assertThat(tables()).as("tables before the first use of jobs").isEmpty();
+                BlockingJobClient jobs = jobs(crashing);
+                for (String name : List.of("beside", "1", "2")) {
+                    commit(() -> {
+                        jobs.schedule(name, LATER);
+                        // Hides the row from this instance, as if it had crashed after the commit.
+                        sql.update("UPDATE inlay_outbox SET app = ? WHERE app = 'shop'", name);
+                    });
+                }
+            });
+            reveal("beside");
+            awaitJobs(beside, "beside");
+        });
+        for (String version : List.of("1", "2")) {
+            reveal(version);
+            withJdbc("inlay.defaults=" + version).withBean(LazyUser.class).run(next -> awaitJobs(next, version));
+        }
+        assertThat(sql.queryForList("SELECT id FROM inlay_outbox")).isEmpty();
+    }
+
+    private void reveal(String name) {
+        assertThat(sql.update("UPDATE inlay_outbox SET app = 'shop' WHERE app = ?", name)).isOne();
+    }
+}

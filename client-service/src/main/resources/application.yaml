@@ -10,6 +10,9 @@ spring:
       # The web server has finished its requests by then.
       shutdown-quiet-period: 0s
 
+inlay:
+  defaults: 2
+
 server:
   port: ${APP_PORT:0}
 

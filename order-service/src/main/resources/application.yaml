@@ -23,6 +23,7 @@ spring:
       enabled: true
 
 inlay:
+  defaults: 2
   state:
     # Each order that is stored is also published, in the same transaction.
     metadata:

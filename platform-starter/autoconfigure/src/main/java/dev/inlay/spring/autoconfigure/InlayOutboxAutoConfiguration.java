@@ -89,7 +89,8 @@ public class InlayOutboxAutoConfiguration {
     @Bean
     @ConditionalOnBean(name = LazyPublishers.CLIENT)
     LazyPublishers inlayLazyPublishers(ConfigurableListableBeanFactory beans) {
-        return new LazyPublishers(beans, LazyPublishers.CLIENT, Set.of(PublishClient.class, BlockingPublishClient.class));
+        return new LazyPublishers(
+                beans, LazyPublishers.CLIENT, Set.of(PublishClient.class, BlockingPublishClient.class));
     }
 
     @Bean
@@ -104,10 +105,9 @@ public class InlayOutboxAutoConfiguration {
     ApplicationDatabases inlayApplicationDatabases(
             ObjectProvider<JdbcDatabases> jdbc, ObjectProvider<R2dbcDatabase> r2dbc, ListableBeanFactory beans) {
         return () -> Stream.<SqlDatabase>concat(
-                                jdbc.stream().flatMap(each -> each.all().stream()),
-                                r2dbc.stream()
-                                        .flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
-                        .toList();
+                        jdbc.stream().flatMap(each -> each.all().stream()),
+                        r2dbc.stream().flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
+                .toList();
     }
 
     /** Never lazy, because the outbox must apply what was committed before a crash, whether or not a bean uses jobs again. */

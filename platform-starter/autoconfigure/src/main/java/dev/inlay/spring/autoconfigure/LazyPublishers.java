@@ -34,7 +34,8 @@ final class LazyPublishers implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
-        if (beans.containsBeanDefinition(client) && !beans.containsSingleton(client)
+        if (beans.containsBeanDefinition(client)
+                && !beans.containsSingleton(client)
                 && Arrays.stream(beans.getBeanDefinitionNames()).anyMatch(this::willPublish)) {
             beans.getBean(client);
         }

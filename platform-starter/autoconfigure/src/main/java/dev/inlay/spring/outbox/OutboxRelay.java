@@ -105,7 +105,8 @@ final class OutboxRelay {
                 .thenReturn(true)
                 .onErrorResume(error -> Mono.just(!(error instanceof MissingTableException)));
         return database instanceof JdbcDatabase
-                ? Mono.fromCallable(() -> BlockingCalls.await(check, "a change of a job in a JDBC transaction", "R2DBC"))
+                ? Mono.fromCallable(
+                        () -> BlockingCalls.await(check, "a change of a job in a JDBC transaction", "R2DBC"))
                 : check;
     }
 

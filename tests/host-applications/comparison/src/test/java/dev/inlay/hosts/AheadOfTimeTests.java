@@ -42,7 +42,8 @@ class AheadOfTimeTests {
         ClassPath processed = process(plain, settings);
 
         Files.writeString(secrets, "{\"word\": \"sesame\"}");
-        String[] options = Stream.concat(settings.stream(), Stream.of("-Dspring.aot.enabled=true", "-Dinlay.defaults=2"))
+        String[] options = Stream.concat(
+                        settings.stream(), Stream.of("-Dspring.aot.enabled=true", "-Dinlay.defaults=2"))
                 .toArray(String[]::new);
         try (Application application = Application.start(processed, MAIN, folder, options)) {
             assertThat(application.get("/state")).hasToString("{\"product\":\"tea\"}");

@@ -51,7 +51,8 @@ class JobDefaultsTests {
     static class EarlyUser {
 
         EarlyUser(JobClient jobs, JdbcTransactionManager manager) {
-            new TransactionTemplate(manager).executeWithoutResult(status -> jobs.blocking().schedule("early", LATER));
+            new TransactionTemplate(manager)
+                    .executeWithoutResult(status -> jobs.blocking().schedule("early", LATER));
         }
     }
 
@@ -100,7 +101,10 @@ class JobDefaultsTests {
     }
 
     private static List<String> warnings(CapturedOutput log) {
-        return log.getAll().lines().filter(line -> line.matches(".*WARN.*inlay.outbox.jobs.*")).toList();
+        return log.getAll()
+                .lines()
+                .filter(line -> line.matches(".*WARN.*inlay.outbox.jobs.*"))
+                .toList();
     }
 
     private List<String> tables() {
@@ -138,7 +142,8 @@ class JobDefaultsTests {
                 jobs.schedule("now-completed", LATER);
             }
         }));
-        assertThat(names(context)).contains("now-outside", "now-asked", "now-reading", "now-committed", "now-completed");
+        assertThat(names(context))
+                .contains("now-outside", "now-asked", "now-reading", "now-committed", "now-completed");
         jobs.deleteAll("now-");
     }
 
@@ -207,10 +212,12 @@ class JobDefaultsTests {
 
     @Test
     void version_2_schedules_jobs_with_the_outbox_disabled_and_says_that_they_do_not_wait(CapturedOutput log) {
-        withJdbc(VERSION_2, "inlay.outbox.enabled=false").withBean(EarlyUser.class).run(context -> {
-            assertThat(names(context)).containsExactly("early");
-            assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.enabled=true");
-        });
+        withJdbc(VERSION_2, "inlay.outbox.enabled=false")
+                .withBean(EarlyUser.class)
+                .run(context -> {
+                    assertThat(names(context)).containsExactly("early");
+                    assertThat(warnings(log)).singleElement().asString().contains("inlay.outbox.enabled=true");
+                });
     }
 
     @Test
@@ -252,6 +259,7 @@ class JobDefaultsTests {
     }
 
     private void reveal(String name) {
-        assertThat(sql.update("UPDATE inlay_outbox SET app = 'shop' WHERE app = ?", name)).isOne();
+        assertThat(sql.update("UPDATE inlay_outbox SET app = 'shop' WHERE app = ?", name))
+                .isOne();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** The contexts have only the properties, and no runtime. */
 class VersionedDefaultsTests {
@@ -63,8 +67,9 @@ class VersionedDefaultsTests {
     @Test
     void each_row_changes_an_ordinary_property() {
         assertThat(bind(Map.of())).isEqualTo(bind(Map.of("inlay.unknown", "true")));
-        assertThat(VersionedDefaults.CHANGES).allSatisfy(change ->
-                assertThat(bind(Map.of(change.property(), change.value()))).isNotEqualTo(bind(Map.of())));
+        assertThat(VersionedDefaults.CHANGES)
+                .allSatisfy(change -> assertThat(bind(Map.of(change.property(), change.value())))
+                        .isNotEqualTo(bind(Map.of())));
     }
 
     private static InlayProperties bind(Map<String, String> properties) {
@@ -116,6 +121,21 @@ class VersionedDefaultsTests {
                 .web(WebApplicationType.NONE)
                 .properties(defaultProperty, "spring.main.banner-mode=off")
                 .run("--file=" + file.toUri());
+    }
+
+    @Nested
+    @SpringJUnitConfig(Application.class)
+    class WithDynamicProperties {
+
+        @DynamicPropertySource
+        static void select(DynamicPropertyRegistry properties) {
+            properties.add("inlay.defaults", () -> 2);
+        }
+
+        @Test
+        void a_test_selects_the_version(ApplicationContext context) {
+            assertJobs(context, true, false);
+        }
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package com.example.bank;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.inlay.job.JobClient;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;
@@ -82,6 +83,7 @@ public final class RunningBank implements AutoCloseable {
                 "--spring.r2dbc.pool.initial-size=1",
                 "--spring.r2dbc.pool.max-size=2",
                 "--HOME=" + home,
+                "--inlay.defaults=2",
                 "--inlay.host-address=127.0.0.1",
                 "--inlay.outbox.poll-interval=200ms",
                 "--inlay.components.pubsub.type=pubsub.in-memory",
@@ -166,6 +168,10 @@ public final class RunningBank implements AutoCloseable {
 
     public Mono<Void> publish(String event) {
         return desk.publish.publish("pubsub", "bookings", event);
+    }
+
+    public JobClient jobs() {
+        return context.getBean(JobClient.class);
     }
 
     public List<String> events() {

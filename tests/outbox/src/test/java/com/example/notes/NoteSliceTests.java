@@ -60,12 +60,29 @@ class NoteSliceTests {
             jobs.blocking().schedule("expire", JobOptions.after(Duration.ofDays(7)), title);
         }
 
+        @Job("remind")
+        @Transactional
+        public void remind(Integer day) {
+            events.blocking().publish("pubsub", "reminded", day);
+            jobs.blocking().schedule("remind", JobOptions.after(Duration.ofDays(1)), day + 1);
+        }
+
         @Job("expire")
         @Transactional
         public void expire(String title) {
             entities.remove(entities.find(Note.class, title));
             events.blocking().publish("pubsub", "expired", title);
         }
+    }
+
+    @Test
+    void a_job_schedules_itself_again_in_its_transaction(
+            @Autowired Notes notes, @Autowired TestTime time, @Autowired TestEvents events) {
+        notes.remind(0);
+
+        time.advance(Duration.ofDays(3));
+
+        assertThat(events.published("pubsub", "reminded", Integer.class)).containsExactly(0, 1, 2, 3);
     }
 
     @Test

@@ -12,6 +12,8 @@ import com.example.bank.RunningBank;
 import com.example.bank.RunningBank.Driver;
 import com.example.bank.Tally;
 import dev.inlay.codec.CodecException;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowCallException;
@@ -129,6 +131,22 @@ class WorkflowTransactionTests {
         await().pollInterval(Duration.ofMillis(20)).atMost(LIMIT).until(() -> bank.admin
                 .queryForList("SELECT id FROM inlay_outbox")
                 .isEmpty());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JPA", "R2DBC", "ISOLATED"})
+    void only_the_attempt_of_an_activity_that_commits_schedules_its_job(Setup setup) throws IOException {
+        use(setup);
+        JobClient jobs = bank.jobs();
+        JobOptions later = JobOptions.after(Duration.ofDays(1));
+
+        bank.result(bank.errand(
+                id,
+                count.flatMap(run -> jobs.schedule(id + run, later)),
+                Mono.defer(() -> runs.get() == 1 ? Mono.error(new IllegalStateException("not yet")) : Mono.empty())));
+
+        await().atMost(LIMIT).until(() -> jobs.blocking().get(id + 2) != null);
+        assertThat(jobs.blocking().get(id + 1)).isNull();
     }
 
     @ParameterizedTest

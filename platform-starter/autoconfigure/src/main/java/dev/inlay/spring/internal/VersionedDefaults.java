@@ -3,7 +3,6 @@ package dev.inlay.spring.internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
@@ -79,15 +78,17 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
     }
 
     private static int version(Binder binder) {
-        String value = binder.bind(PROPERTY, String.class).orElseGet(() -> "1");
+        String value = binder.bind(PROPERTY, String.class).orElse("1");
         int latest = CHANGES.get(CHANGES.size() - 1).version();
-        return IntStream.rangeClosed(1, latest)
-                .filter(version -> Integer.toString(version).equals(value.strip()))
-                .findFirst()
-                .orElseThrow(() -> new InvalidConfigurationPropertyValueException(
-                        PROPERTY,
-                        value,
-                        "This release of Inlay has no such version of the defaults. Set it to " + latest
-                                + " for the recommended defaults or to 1 for the original ones, or upgrade Inlay."));
+        for (int version = 1; version <= latest; version++) {
+            if (Integer.toString(version).equals(value.strip())) {
+                return version;
+            }
+        }
+        throw new InvalidConfigurationPropertyValueException(
+                PROPERTY,
+                value,
+                "This release of Inlay has no such version of the defaults. Set it to " + latest
+                        + " for the recommended defaults or to 1 for the original ones, or upgrade Inlay.");
     }
 }

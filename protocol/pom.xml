@@ -57,6 +57,13 @@
                     <replacestring from='"io.dapr.v1"' to='"dev.inlay.protocol.internal.api"'/>
                     <replacestring from='"dev.inlay.protocol.internals.v1"' to='"dev.inlay.protocol.internal.peer"'/>
                     <replacestring from='"dev.inlay.protocol.scheduler.v1"' to='"dev.inlay.protocol.internal.scheduler"'/>
+                    <!-- Fields of Dapr 1.19 that change what a request means. Once dapr-sdk-autogen has them, protoc reports duplicates. -->
+                    <tokenfilter>
+                      <replaceregex pattern="^message (Get|Terminate|Pause|Resume|Purge)WorkflowRequest \{" replace="\0 optional string app_id = 3;"/>
+                      <replaceregex pattern="^message RaiseEventWorkflowRequest \{" replace="\0 optional string app_id = 5;"/>
+                      <replaceregex pattern="^message StartWorkflowRequest \{" replace="\0 optional string app_id = 6;"/>
+                      <replaceregex pattern="^message ConversationRequestAlpha2 \{" replace="\0 optional int64 max_tokens = 12;"/>
+                    </tokenfilter>
                   </filterchain>
                 </copy>
               </target>

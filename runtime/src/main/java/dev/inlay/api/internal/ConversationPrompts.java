@@ -89,6 +89,9 @@ final class ConversationPrompts {
         if (source.hasTemperature()) {
             request = request.withTemperature(source.getTemperature());
         }
+        if (source.getMaxTokens() > 0) {
+            request = request.withMaxTokens((int) Math.min(source.getMaxTokens(), Integer.MAX_VALUE));
+        }
         if (source.hasPromptCacheRetention()) {
             request = request.withPromptCacheRetention(
                     Duration.ofSeconds(source.getPromptCacheRetention().getSeconds()));

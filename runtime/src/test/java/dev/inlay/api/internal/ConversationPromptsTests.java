@@ -11,6 +11,8 @@ import dev.inlay.protocol.internal.api.DaprAiProtos.ConversationRequestAlpha2;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConversationPromptsTests {
 
@@ -36,5 +38,14 @@ class ConversationPromptsTests {
                         .withTemperature(0)
                         .withPromptCacheRetention(Duration.ofHours(1))
                         .withMetadata(Map.of("a", "b")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 7", "0,", "-1,", "4294967297, 2147483647"})
+    void aLimitOfTokensAboveZeroReachesTheModel(long sent, Integer limit) throws InvalidProtocolBufferException {
+        ConversationRequestAlpha2.Builder source = ConversationRequestAlpha2.newBuilder();
+        JsonFormat.parser().merge("{\"maxTokens\": " + sent + "}", source);
+
+        assertThat(ConversationPrompts.of(source.build()).request().maxTokens()).isEqualTo(limit);
     }
 }

@@ -35,7 +35,21 @@ record ChatSettings(
                 model,
                 provider == Provider.AZURE ? ModelSettings.field(metadata, "apiVersion") : null,
                 provider == Provider.OPENAI ? ModelSettings.variable("OPENAI_ORGANIZATION") : null,
-                provider == Provider.DEEPSEEK ? ModelSettings.maxTokens(metadata) : null);
+                maxTokens(provider, metadata));
+    }
+
+    /** Only DeepSeek refuses an invalid limit. Releases accepted any text for the other types, so their manifests must still start. */
+    private static @Nullable Integer maxTokens(Provider provider, ComponentMetadata metadata) {
+        if (provider == Provider.DEEPSEEK) {
+            return ModelSettings.maxTokens(metadata);
+        }
+        try {
+            return ModelSettings.maxTokens(metadata);
+        } catch (InvalidComponentException | NumberFormatException | ArithmeticException invalid) {
+            LoggerFactory.getLogger(ChatSettings.class)
+                    .warn("maxTokens of a conversation component has no effect (expected: a whole number, 1 or more)");
+            return null;
+        }
     }
 
     private static boolean isAzure(ComponentMetadata metadata) {

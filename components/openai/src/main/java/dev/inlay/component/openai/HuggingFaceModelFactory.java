@@ -19,7 +19,8 @@ public final class HuggingFaceModelFactory implements ComponentFactory {
         return List.of(
                 MetadataField.string("key").asRequired().asSensitive(),
                 MetadataField.string("model").withDefault(Provider.HUGGINGFACE.defaultModel),
-                MetadataField.string("endpoint"));
+                MetadataField.string("endpoint"),
+                MetadataField.string("maxTokens"));
     }
 
     @Override

@@ -19,7 +19,8 @@ public final class MistralModelFactory implements ComponentFactory {
         return List.of(
                 MetadataField.string("key").asRequired().asSensitive(),
                 MetadataField.string("model").withDefault(Provider.MISTRAL.defaultModel),
-                MetadataField.string("endpoint").withDefault(Provider.MISTRAL.defaultEndpoint));
+                MetadataField.string("endpoint").withDefault(Provider.MISTRAL.defaultEndpoint),
+                MetadataField.string("maxTokens"));
     }
 
     @Override

@@ -19,7 +19,8 @@ public final class OllamaModelFactory implements ComponentFactory {
         return List.of(
                 MetadataField.string("key").asSensitive(),
                 MetadataField.string("model").withDefault(Provider.OLLAMA.defaultModel),
-                MetadataField.string("endpoint").withDefault(Provider.OLLAMA.defaultEndpoint));
+                MetadataField.string("endpoint").withDefault(Provider.OLLAMA.defaultEndpoint),
+                MetadataField.string("maxTokens"));
     }
 
     @Override

@@ -21,7 +21,8 @@ public final class OpenAiModelFactory implements ComponentFactory {
                 MetadataField.string("model"),
                 MetadataField.string("endpoint"),
                 MetadataField.string("apiType"),
-                MetadataField.string("apiVersion"));
+                MetadataField.string("apiVersion"),
+                MetadataField.string("maxTokens"));
     }
 
     @Override

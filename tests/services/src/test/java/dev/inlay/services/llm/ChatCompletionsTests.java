@@ -131,6 +131,20 @@ class ChatCompletionsTests {
         assertThat(body.get("max_tokens").asInt()).isEqualTo(7);
     }
 
+    @ParameterizedTest
+    @CsvSource({"openai, max_completion_tokens", "ollama, max_tokens", "mistral, max_tokens", "huggingface, max_tokens"
+    })
+    void the_limit_of_the_manifest_applies_unless_the_request_has_one(String type, String field) {
+        var limited = service.model(type, "maxTokens", "7");
+
+        assertThat(sent(limited, HI).path(field).asInt()).isEqualTo(7);
+        assertThat(sent(limited, HI.withMaxTokens(9)).path(field).asInt()).isEqualTo(9);
+        for (String invalid : new String[] {"-1", "4k", "99999999999"}) {
+            JsonNode body = sent(service.model(type, "maxTokens", invalid), HI);
+            assertThat(body.has(field)).as(invalid).isFalse();
+        }
+    }
+
     @Test
     void a_strict_schema_is_closed_and_a_word_is_a_tool_choice() {
         JsonNode body = sent(

@@ -127,7 +127,20 @@ public enum WorkflowError implements ErrorCode {
      *
      * <p>The end of the text is the cause. Only a workflow that has ended can be purged: wait for its end, or terminate it.
      */
-    PURGE("ERR_PURGE_WORKFLOW", Category.WORKFLOW, 500, GrpcStatus.INTERNAL, "error purging workflow %s: %s");
+    PURGE("ERR_PURGE_WORKFLOW", Category.WORKFLOW, 500, GrpcStatus.INTERNAL, "error purging workflow %s: %s"),
+    /**
+     * The call names another application or namespace, and has had no effect.
+     *
+     * <p>Send the call to the API of the application that runs the workflow, or invoke a method of that application that makes the call.
+     * For a workflow of your own application, leave out the app id.
+     */
+    APP_ID_INVALID(
+            "ERR_WORKFLOW_APP_ID_INVALID",
+            Category.WORKFLOW,
+            400,
+            GrpcStatus.INVALID_ARGUMENT,
+            "the call is for the %s '%s', but this API manages only workflows of '%s'"
+                    + " (cure: make the call in the application that runs the workflow)");
 
     private final Row row;
 

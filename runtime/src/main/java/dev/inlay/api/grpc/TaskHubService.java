@@ -3,6 +3,8 @@ package dev.inlay.api.grpc;
 import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import dev.inlay.api.ApiBackend;
+import dev.inlay.api.internal.WorkflowTargets;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.error.InlayException;
 import dev.inlay.peer.internal.OversizedRequests;
 import dev.inlay.protocol.internal.workflow.CompleteTaskResponse;
@@ -57,6 +59,7 @@ import reactor.core.publisher.Mono;
 /** The service by which Dapr's SDKs are clients and workers of workflows. It works on bytes, as the proxy does that shares its names. */
 final class TaskHubService {
 
+    private final AppIdentity self;
     private final LazyWorkflows block;
     private final UnaryHandlers handlers;
     private final int maxSize;
@@ -66,6 +69,7 @@ final class TaskHubService {
     TaskHubService(ApiBackend backend, int maxSize) {
         OversizedRequests.enable();
         this.maxSize = maxSize;
+        this.self = backend.app();
         this.block = backend.client(LazyWorkflows.class);
         this.handlers = new UnaryHandlers(new GrpcErrors(backend.app(), backend.telemetry()));
         add(TaskHubSidecarServiceGrpc.getHelloMethod(), Mono::just);
@@ -145,9 +149,12 @@ final class TaskHubService {
                         (request, worker) -> ResponseStream.send(items, worker, handlers.errors())));
     }
 
-    private <Q, A extends Message> void add(MethodDescriptor<Q, A> method, Function<Q, Mono<A>> call) {
-        methods.put(method.getFullMethodName(), handlers.of((byte[] request) -> Mono.defer(
-                        () -> call.apply(method.parseRequest(new ByteArrayInputStream(request))))
+    private <Q extends Message, A extends Message> void add(MethodDescriptor<Q, A> method, Function<Q, Mono<A>> call) {
+        methods.put(method.getFullMethodName(), handlers.of((byte[] request) -> Mono.defer(() -> {
+                    Q parsed = method.parseRequest(new ByteArrayInputStream(request));
+                    WorkflowTargets.requireOwn(self, parsed);
+                    return call.apply(parsed);
+                })
                 .map(Message::toByteArray)
                 .onErrorMap(error -> Refusal.of(error) != null, TaskHubService::statusOf)));
     }

@@ -1,10 +1,13 @@
 package dev.inlay.api.grpc;
 
 import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.UnknownFieldSet;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.internal.WorkflowCalls;
+import dev.inlay.api.internal.WorkflowTargets;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.protocol.internal.api.DaprGrpc;
 import dev.inlay.protocol.internal.api.DaprMetadataProtos.GetMetadataResponse;
 import dev.inlay.protocol.internal.api.DaprMetadataProtos.MetadataWorkflows;
@@ -16,6 +19,7 @@ import dev.inlay.protocol.internal.api.DaprWorkflowProtos.StartWorkflowResponse;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
+import java.util.function.Function;
 import reactor.core.publisher.Mono;
 
 /** The methods of the service {@code Dapr} for workflows. Workflow SDKs use {@link TaskHubService} instead. */
@@ -27,9 +31,11 @@ final class WorkflowMethods implements GrpcBlock {
     /** A field of the metadata that the generated classes of Dapr 1.17 lack. */
     private static final int ACCESS_POLICIES = 14;
 
+    private final AppIdentity self;
     private final LazyWorkflows block;
 
     WorkflowMethods(ApiBackend backend) {
+        this.self = backend.app();
         this.block = backend.client(LazyWorkflows.class);
     }
 
@@ -37,46 +43,53 @@ final class WorkflowMethods implements GrpcBlock {
     public void addTo(DaprServiceBuilder methods, UnaryHandlers handlers) {
         add(
                 methods,
+                handlers,
                 DaprGrpc.getStartWorkflowAlpha1Method(),
                 DaprGrpc.getStartWorkflowBeta1Method(),
-                handlers.of(this::start));
+                this::start);
+        add(methods, handlers, DaprGrpc.getGetWorkflowAlpha1Method(), DaprGrpc.getGetWorkflowBeta1Method(), this::get);
         add(
                 methods,
-                DaprGrpc.getGetWorkflowAlpha1Method(),
-                DaprGrpc.getGetWorkflowBeta1Method(),
-                handlers.of(this::get));
-        add(
-                methods,
+                handlers,
                 DaprGrpc.getPurgeWorkflowAlpha1Method(),
                 DaprGrpc.getPurgeWorkflowBeta1Method(),
-                handlers.of(request -> done(WorkflowCalls.purge(block, request.getInstanceId()))));
+                request -> done(WorkflowCalls.purge(block, request.getInstanceId())));
         add(
                 methods,
+                handlers,
                 DaprGrpc.getTerminateWorkflowAlpha1Method(),
                 DaprGrpc.getTerminateWorkflowBeta1Method(),
-                handlers.of(request -> done(WorkflowCalls.terminate(block, request.getInstanceId()))));
+                request -> done(WorkflowCalls.terminate(block, request.getInstanceId())));
         add(
                 methods,
+                handlers,
                 DaprGrpc.getPauseWorkflowAlpha1Method(),
                 DaprGrpc.getPauseWorkflowBeta1Method(),
-                handlers.of(request -> done(WorkflowCalls.pause(block, request.getInstanceId()))));
+                request -> done(WorkflowCalls.pause(block, request.getInstanceId())));
         add(
                 methods,
+                handlers,
                 DaprGrpc.getResumeWorkflowAlpha1Method(),
                 DaprGrpc.getResumeWorkflowBeta1Method(),
-                handlers.of(request -> done(WorkflowCalls.resume(block, request.getInstanceId()))));
+                request -> done(WorkflowCalls.resume(block, request.getInstanceId())));
         add(
                 methods,
+                handlers,
                 DaprGrpc.getRaiseEventWorkflowAlpha1Method(),
                 DaprGrpc.getRaiseEventWorkflowBeta1Method(),
-                handlers.of(this::raise));
+                this::raise);
     }
 
-    private static <Q, A> void add(
+    private <Q extends Message, A> void add(
             DaprServiceBuilder methods,
+            UnaryHandlers handlers,
             MethodDescriptor<Q, A> alpha,
             MethodDescriptor<Q, A> beta,
-            ServerCallHandler<Q, A> handler) {
+            Function<Q, Mono<A>> call) {
+        ServerCallHandler<Q, A> handler = handlers.of(request -> {
+            WorkflowTargets.requireOwn(self, request);
+            return call.apply(request);
+        });
         methods.add(ALPHA, alpha, handler).add(BETA, beta, handler);
     }
 

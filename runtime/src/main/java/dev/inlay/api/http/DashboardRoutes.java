@@ -48,9 +48,8 @@ final class DashboardRoutes {
     DashboardRoutes(ApiBackend backend, TimeSource time) {
         List<HttpBlock> blocks = HttpBlocks.of(backend);
         RuntimeEndpoints runtime = new RuntimeEndpoints(backend, blocks);
-        List<Route> routes = Stream.concat(
-                        Stream.of(runtime.publicRoutes(), runtime.protectedRoutes()),
-                        blocks.stream().map(HttpBlock::routes))
+        List<Route> routes = Stream.of(
+                        runtime.publicRoutes(), runtime.protectedRoutes(), HttpBlocks.routes(backend.app(), blocks))
                 .flatMap(List::stream)
                 .filter(route -> NAMES.contains(route.name()))
                 .toList();

@@ -92,7 +92,7 @@ public final class HttpApiServer implements ApiServer {
         routes.addAll(runtime.publicRoutes());
         routes.addAll(runtime.protectedRoutes());
         routes.add(new ComponentHealthEndpoint(builder.backend.components(), builder.time).route());
-        blocks.forEach(block -> routes.addAll(block.routes()));
+        routes.addAll(HttpBlocks.routes(builder.backend.app(), blocks));
         return handler(builder, errors, routes, new InvokeEndpoint(builder.backend)::answer, false);
     }
 

@@ -1,6 +1,8 @@
 package dev.inlay.api.http;
 
 import dev.inlay.api.ApiBackend;
+import dev.inlay.component.AppIdentity;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The building blocks of the HTTP API. */
@@ -26,5 +28,16 @@ final class HttpBlocks {
                 new WorkflowSearchEndpoints(backend),
                 new WorkflowAdminEndpoints(backend),
                 new ConversationEndpoints(backend));
+    }
+
+    /** The routes as they are served. */
+    static List<Route> routes(AppIdentity self, List<HttpBlock> blocks) {
+        List<Route> routes = new ArrayList<>();
+        for (HttpBlock block : blocks) {
+            for (Route route : block.routes()) {
+                routes.add(OwnWorkflowsEndpoint.guard(self, route));
+            }
+        }
+        return routes;
     }
 }

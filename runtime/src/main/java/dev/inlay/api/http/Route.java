@@ -63,6 +63,10 @@ record Route(
         return segment.startsWith("{");
     }
 
+    Route withEndpoint(Endpoint other) {
+        return new Route(name, verbs, version, path, parameters, kind, other);
+    }
+
     /** The whole path, as {@code v1.0/state/{storeName}/{key}}. */
     String pattern() {
         return version + "/" + path;

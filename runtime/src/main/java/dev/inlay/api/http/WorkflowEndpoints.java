@@ -1,10 +1,13 @@
 package dev.inlay.api.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.api.internal.WorkflowCalls;
+import dev.inlay.api.internal.WorkflowTargets;
+import dev.inlay.component.AppIdentity;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.WorkflowError;
@@ -28,9 +31,11 @@ final class WorkflowEndpoints implements HttpBlock {
     private static final String ID = "instanceID";
     private static final int ACCEPTED = 202;
 
+    private final AppIdentity self;
     private final LazyWorkflows block;
 
     WorkflowEndpoints(ApiBackend backend) {
+        this.self = backend.app();
         this.block = backend.client(LazyWorkflows.class);
     }
 
@@ -84,10 +89,28 @@ final class WorkflowEndpoints implements HttpBlock {
         return change(call, WorkflowCalls.purge(block, call.parameter(ID)));
     }
 
-    private static Mono<InvokeResponse> change(Call call, Mono<Void> change) {
+    private Mono<InvokeResponse> change(Call call, Mono<Void> change) {
         return accepted(RequestBodies.bytes(call.request(), CommonError.BODY_READ)
                 .doOnNext(RequestBodies::checkObject)
+                .filter(body -> body.length > 0)
+                .flatMapIterable(WorkflowEndpoints::appIds)
+                .doOnNext(appId -> WorkflowTargets.requireOwn(self, appId))
                 .then(change));
+    }
+
+    /** Dapr reads the body of a change as its gRPC request, which can name an application. */
+    private static List<String> appIds(byte[] object) {
+        return RequestBodies.parse(object, CommonError.MALFORMED_REQUEST, json -> {
+            List<String> appIds = new ArrayList<>();
+            for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+                boolean isAppId = field.equals(OwnWorkflowsEndpoint.APP_ID) || field.equals("app_id");
+                if (json.nextToken() != JsonToken.VALUE_NULL && isAppId) {
+                    appIds.add(json.getText());
+                }
+                json.skipChildren();
+            }
+            return appIds;
+        });
     }
 
     private static Mono<InvokeResponse> accepted(Mono<Void> change) {

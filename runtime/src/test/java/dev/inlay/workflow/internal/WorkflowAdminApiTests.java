@@ -1,24 +1,37 @@
 package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.actor.SharedStateStore;
 import dev.inlay.api.ApiOptions;
+import dev.inlay.api.grpc.GrpcApiServer;
 import dev.inlay.api.http.HttpApiServer;
+import dev.inlay.api.http.ServedRoutes;
 import dev.inlay.app.AppHealth;
 import dev.inlay.component.ComponentManifest;
 import dev.inlay.component.ResourceSource;
+import dev.inlay.protocol.internal.api.DaprGrpc;
 import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.GetInstanceHistoryResponse;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
+import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
 import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
@@ -26,22 +39,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.LoopResources;
 
-/** The HTTP routes that {@code inlay workflow} uses, on a whole runtime with a worker. */
+/** The HTTP routes that {@code inlay workflow} uses, and the target of every call for workflows, on a whole runtime with a worker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkflowAdminApiTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final ApiOptions OPTIONS =
+            new ApiOptions(List.of("127.0.0.1"), 0, 0, null, "", null, null, "", 4 << 20, 4 << 10, false);
     private static final Map<String, Flow.Code> CODE = Map.of(
             "Echo", flow -> flow.call("echo", flow.input()),
             "Wait", flow -> flow.event("go"),
@@ -55,11 +76,8 @@ class WorkflowAdminApiTests {
                     "store", "state.shared", "v1", Map.of("actorStateStore", "true"), ResourceSource.of("the test")))
             .build();
     private final LoopResources loops = LoopResources.create("api", 1, true);
-    private final HttpApiServer api = HttpApiServer.builder(
-                    runtime.api(() -> {}),
-                    new ApiOptions(List.of("127.0.0.1"), 0, 0, null, "", null, null, "", 4 << 20, 4 << 10, false),
-                    loops)
-            .build();
+    private final HttpApiServer api =
+            HttpApiServer.builder(runtime.api(() -> {}), OPTIONS, loops).build();
 
     @BeforeAll
     void start() {
@@ -102,11 +120,15 @@ class WorkflowAdminApiTests {
 
     /** The status and the body. Single quotes stand for double ones. */
     private String send(HttpMethod verb, String path, String body) {
+        return sendTo(verb, "/v1.0-alpha1/workflows/inlay/instances" + path, body);
+    }
+
+    private String sendTo(HttpMethod verb, String uri, String body) {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         return Objects.requireNonNull(HttpClient.newConnection()
                 .remoteAddress(() -> api.addresses().get(0))
                 .request(verb)
-                .uri("/v1.0-alpha1/workflows/inlay/instances" + path)
+                .uri(uri)
                 .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(json)))
                 .responseSingle((response, content) -> content.asString(StandardCharsets.UTF_8)
                         .defaultIfEmpty("")
@@ -230,5 +252,166 @@ class WorkflowAdminApiTests {
             })
     void anInvalidRequestIsRefusedWithTheCause(String path, String body, String cause) {
         assertThat(post(path, body)).startsWith("400").contains(cause);
+    }
+
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class CallsThatNameAnApplication {
+
+        private static final String REFUSAL = "the call is for the application 'billing'";
+
+        /** The number of the field with the target in Dapr 1.19, by the type of the request. */
+        private static final Map<String, Integer> TARGETS = Map.ofEntries(
+                Map.entry("CreateInstanceRequest", 11),
+                Map.entry("GetInstanceRequest", 3),
+                Map.entry("RaiseEventRequest", 4),
+                Map.entry("TerminateRequest", 4),
+                Map.entry("SuspendRequest", 3),
+                Map.entry("ResumeRequest", 3),
+                Map.entry("PurgeInstancesRequest", 5),
+                Map.entry("RerunWorkflowFromEventRequest", 7),
+                Map.entry("StartWorkflowRequest", 6),
+                Map.entry("GetWorkflowRequest", 3),
+                Map.entry("RaiseEventWorkflowRequest", 5),
+                Map.entry("TerminateWorkflowRequest", 3),
+                Map.entry("PauseWorkflowRequest", 3),
+                Map.entry("ResumeWorkflowRequest", 3),
+                Map.entry("PurgeWorkflowRequest", 3));
+
+        private static final Set<String> WITHOUT_TARGET = Set.of(
+                "Hello",
+                "GetWorkItems",
+                "CompleteActivityTask",
+                "CompleteOrchestratorTask",
+                "CompleteWorkflowTask",
+                "ListInstanceIDs",
+                "GetInstanceHistory");
+
+        private final GrpcApiServer grpc =
+                GrpcApiServer.builder(runtime.api(() -> {}), OPTIONS, loops).build();
+        private ManagedChannel channel;
+        private String untouched;
+
+        @BeforeAll
+        void connect() {
+            grpc.start().block(LIMIT);
+            channel = NettyChannelBuilder.forAddress(grpc.addresses().get(0))
+                    .usePlaintext()
+                    .build();
+            post("", "{'name':'Wait','instanceId':'own'}");
+            await("own", "RUNNING");
+            untouched = get("/own/history");
+        }
+
+        @AfterEach
+        void theOwnWorkflowIsUntouched() {
+            assertThat(get("/own/history")).isEqualTo(untouched);
+        }
+
+        @AfterAll
+        void disconnect() {
+            channel.shutdownNow();
+            grpc.stop(Duration.ZERO).block(LIMIT);
+        }
+
+        Stream<Arguments> routes() {
+            return ServedRoutes.named(runtime.api(() -> {}), "Workflow");
+        }
+
+        @ParameterizedTest
+        @MethodSource("routes")
+        void everyRouteRefusesAnotherOneAndAcceptsTheOwn(String verb, String pattern) {
+            HttpMethod method = HttpMethod.valueOf(verb);
+            String path = pattern.replace("{workflowName}", "Wait").replaceAll("\\{\\w+}", "own");
+            assertThat(sendTo(method, path + "?appID=billing", ""))
+                    .startsWith("400")
+                    .contains("ERR_WORKFLOW_APP_ID_INVALID", REFUSAL);
+
+            String unknown = path.replace("own", "unknown");
+            String status = sendTo(method, unknown, "").substring(0, 3);
+            assertThat(sendTo(method, unknown + "?appID=shop&appID=", ""))
+                    .startsWith(status)
+                    .doesNotContain("APP_ID");
+        }
+
+        @ParameterizedTest
+        @CsvSource({"terminate, appID", "purge, app_id", "pause, appID", "resume, app_id"})
+        void theBodyOfAChangeCannotNameAnotherOne(String change, String field) {
+            String body = "{'other':{'appID':'nested'},'" + field + "':'billing'}";
+
+            assertThat(sendTo(HttpMethod.POST, "/v1.0/workflows/dapr/own/" + change, body))
+                    .contains(REFUSAL);
+            assertThat(sendTo(
+                            HttpMethod.POST, "/v1.0/workflows/dapr/unknown/" + change, body.replace("billing", "shop")))
+                    .containsAnyOf("no such instance", "NOT_FOUND");
+        }
+
+        Stream<MethodDescriptor<?, ?>> methods() {
+            return Stream.concat(
+                    TaskHubSidecarServiceGrpc.getServiceDescriptor().getMethods().stream()
+                            .filter(method -> !WITHOUT_TARGET.contains(method.getBareMethodName())),
+                    DaprGrpc.getServiceDescriptor().getMethods().stream()
+                            .filter(method -> method.getFullMethodName().contains("Workflow")));
+        }
+
+        @ParameterizedTest
+        @MethodSource("methods")
+        void everyMethodRefusesAnotherOne(MethodDescriptor<Message, ?> method) {
+            assertThatThrownBy(() -> call(method, "billing", ""))
+                    .hasMessageStartingWith("INVALID_ARGUMENT: " + REFUSAL);
+            if (hasRouter(method)) {
+                assertThatThrownBy(() -> call(method, "shop", "other"))
+                        .hasMessageStartingWith("INVALID_ARGUMENT: the call is for the namespace 'other'");
+            }
+        }
+
+        @ParameterizedTest
+        @CsvSource({"shop, default", "shop, ''", "'', ''"})
+        void bothServicesAcceptTheOwnOne(String appId, String namespace) {
+            assertThat(call(TaskHubSidecarServiceGrpc.getGetInstanceMethod(), appId, namespace)
+                            .getExists())
+                    .isTrue();
+            assertThat(call(DaprGrpc.getGetWorkflowBeta1Method(), appId, namespace)
+                            .getRuntimeStatus())
+                    .isEqualTo("RUNNING");
+        }
+
+        @Test
+        void aLongNameIsCutToFitIntoTheTrailers() {
+            assertThatThrownBy(() -> call(DaprGrpc.getPurgeWorkflowBeta1Method(), "x".repeat(20_000), ""))
+                    .hasMessageContainingAll("INVALID_ARGUMENT", "x...'");
+        }
+
+        private static boolean hasRouter(MethodDescriptor<?, ?> method) {
+            return TaskHubSidecarServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
+        }
+
+        /** Writes the fields by their numbers, so that a wrong number in Inlay's messages fails. */
+        private <Q extends Message, A> A call(MethodDescriptor<Q, A> method, String appId, String namespace) {
+            String type = method.parseRequest(ByteString.EMPTY.newInput())
+                    .getDescriptorForType()
+                    .getName();
+            assertThat(TARGETS).containsKey(type);
+            ByteString name = ByteString.copyFromUtf8(appId);
+            ByteString target =
+                    hasRouter(method) ? field(2, name).concat(field(3, ByteString.copyFromUtf8(namespace))) : name;
+            ByteString request = field(1, ByteString.copyFromUtf8("own")).concat(field(TARGETS.get(type), target));
+            return ClientCalls.blockingUnaryCall(
+                    channel,
+                    method,
+                    CallOptions.DEFAULT.withDeadlineAfter(LIMIT),
+                    method.parseRequest(request.newInput()));
+        }
+
+        private static ByteString field(int number, ByteString value) {
+            return UnknownFieldSet.newBuilder()
+                    .addField(
+                            number,
+                            UnknownFieldSet.Field.newBuilder()
+                                    .addLengthDelimited(value)
+                                    .build())
+                    .build()
+                    .toByteString();
+        }
     }
 }

@@ -218,6 +218,15 @@ spec:
                       type: array
                       items:
                         type: integer
+                    workflow:
+                      type: object
+                      properties:
+                        latencyDistributionBuckets:
+                          type: array
+                          items:
+                            type: integer
+                        latencyDistributionUnits:
+                          type: string
                     recordErrorCodes:
                       type: boolean
                     rules:
@@ -268,6 +277,15 @@ spec:
                       type: array
                       items:
                         type: integer
+                    workflow:
+                      type: object
+                      properties:
+                        latencyDistributionBuckets:
+                          type: array
+                          items:
+                            type: integer
+                        latencyDistributionUnits:
+                          type: string
                     recordErrorCodes:
                       type: boolean
                     rules:

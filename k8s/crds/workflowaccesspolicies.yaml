@@ -46,6 +46,17 @@ spec:
                           properties:
                             name:
                               type: string
+                            requires:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  appID:
+                                    type: string
+                                  eventType:
+                                    type: string
+                                  name:
+                                    type: string
                           required:
                             - name
                       callers:
@@ -68,6 +79,17 @@ spec:
                               type: array
                               items:
                                 type: string
+                            requires:
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  appID:
+                                    type: string
+                                  eventType:
+                                    type: string
+                                  name:
+                                    type: string
                           required:
                             - name
                             - operations

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -11,10 +12,12 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The CustomResourceDefinitions of the chart match the kinds that the operator reads. */
 class CustomResourceDefinitionTests {
@@ -59,6 +62,25 @@ class CustomResourceDefinitionTests {
                 .extracting(CustomResourceDefinitionVersion::getName)
                 .containsExactly("v1alpha1", "v2alpha1");
         assertThat(subscriptions.getSpec().getConversion().getStrategy()).isEqualTo("Webhook");
+    }
+
+    /** Kubernetes drops a field that the schema lacks, and the entry would then allow its calls without a condition. */
+    @ParameterizedTest
+    @ValueSource(strings = {"workflows", "activities"})
+    void theConditionsOfAnAccessPolicyAreStored(String entries) throws IOException {
+        JSONSchemaProps schema = definition(ResourceKind.WORKFLOW_ACCESS_POLICY)
+                .getSpec()
+                .getVersions()
+                .get(0)
+                .getSchema()
+                .getOpenAPIV3Schema()
+                .getProperties()
+                .get("spec");
+        for (String list : List.of("rules", entries, "requires")) {
+            schema = schema.getProperties().get(list).getItems().getSchema();
+        }
+
+        assertThat(schema.getProperties()).containsOnlyKeys("appID", "eventType", "name");
     }
 
     @Test

@@ -41,6 +41,10 @@ final class AccessPolicies {
             }
         }
         inForce = Map.copyOf(valid);
+        if (valid.isEmpty() && !changed.isEmpty()) {
+            LOG.warn("No WorkflowAccessPolicy is valid, so other applications can start and manage all workflows"
+                    + " (cure: correct the faults above)");
+        }
         LOG.info("Loaded {} workflow access policy resource(s)", valid.size());
     }
 }

@@ -80,6 +80,17 @@ final class AccessPolicy {
     /** As in Dapr, a malformed pattern leaves the rest of the policy in force. */
     private void addGrant(Set<String> callers, Set<Operation> operations, ManifestFields target) {
         String pattern = target.requiredText("name", "Order*");
+        Object conditions = target.raw("requires");
+        if (conditions != null && !conditions.equals(List.of())) {
+            // Never a fault: a policy that is skipped denies nothing.
+            LOG.warn(
+                    "The entry '{}' in WorkflowAccessPolicy '{}' allows nothing: its field requires needs the caller's"
+                            + " history, which Inlay does not propagate (cure: remove requires, and check the"
+                            + " condition in the workflow or activity)",
+                    pattern,
+                    name);
+            return;
+        }
         try {
             grants.add(new Grant(callers, operations, new Glob(pattern)));
         } catch (IllegalArgumentException e) {

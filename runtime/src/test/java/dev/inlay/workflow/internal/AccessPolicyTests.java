@@ -19,15 +19,19 @@ import dev.inlay.peer.CallerHeaders;
 import dev.inlay.peer.IncomingActorCalls;
 import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.peer.internal.RuntimeActorCalls;
+import dev.inlay.protocol.internal.workflow.ActivityInvocation;
+import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskCompletedEvent;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
@@ -49,9 +53,12 @@ class AccessPolicyTests {
     }
 
     private void allow(String pattern, String... operations) {
-        Map<String, Object> rule = Map.of(
+        load(Map.of(
                 "callers", List.of(Map.of("appID", "shop")),
-                "workflows", List.of(Map.of("name", pattern, "operations", List.of(operations))));
+                "workflows", List.of(Map.of("name", pattern, "operations", List.of(operations)))));
+    }
+
+    private void load(Map<String, Object> rule) {
         host.workflows.reload(new WorkflowBlock.Manifests(
                 lab.settings,
                 false,
@@ -154,6 +161,37 @@ class AccessPolicyTests {
                 "app 'shop' cannot deliver a reminder");
 
         assertThat(lab.output("b")).isEqualTo("true result");
+    }
+
+    static Stream<Object> conditions() {
+        Map<String, String> paid = Map.of("appID", "shop", "eventType", "activity.completed", "name", "pay");
+        return Stream.of(List.of(paid), List.of(Map.of()), paid, "malformed");
+    }
+
+    @ParameterizedTest
+    @MethodSource("conditions")
+    void anEntryWithAConditionAllowsNothingAndTheOthersApply(Object requires) {
+        load(Map.of(
+                "callers", List.of(Map.of("appID", "shop")),
+                "activities", List.of(Map.of("name", "*", "requires", requires)),
+                "workflows",
+                        List.of(
+                                Map.of("name", "*", "operations", List.of("schedule"), "requires", requires),
+                                Map.of("name", "*", "operations", List.of("raise"), "requires", List.of()))));
+        CreateWorkflowInstanceRequest.Builder start = CreateWorkflowInstanceRequest.newBuilder();
+        start.getStartEventBuilder().getExecutionStartedBuilder().setName("waits");
+        ActivityInvocation.Builder task = ActivityInvocation.newBuilder();
+        task.getHistoryEventBuilder().getTaskScheduledBuilder().setName("ship");
+        Mono<InvokeResponse> execution = host.client(IncomingActorCalls.class)
+                .invoke(
+                        new ActorTypes(Lab.APP).activities(""),
+                        "b::0::0",
+                        request(SHOP, Protocol.EXECUTE, task.build()));
+
+        assertDenied(() -> call(SHOP, "b", Protocol.CREATE, start.build()), "app 'shop' operation 'schedule'");
+        assertDenied(() -> lab.result(execution), "app 'shop' schedule on activity 'ship'");
+        call(SHOP, "a", Protocol.ADD_EVENT, RAISED);
+        assertThat(lab.output("a")).isEqualTo("now");
     }
 
     @Test

@@ -58,6 +58,8 @@ final class Messenger {
                         PROTOBUF,
                         CreateWorkflowInstanceRequest.newBuilder()
                                 .setStartEvent(start)
+                                .setEnforceUniqueInstanceId(
+                                        start.getExecutionStarted().getInlayNeedsNewId())
                                 .build())
                 .then();
     }

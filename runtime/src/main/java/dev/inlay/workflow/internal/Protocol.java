@@ -33,6 +33,11 @@ final class Protocol {
     static final String FORCE = "PurgeForce";
     static final String BY_RETENTION = "PurgeRetentionCall";
 
+    /** With one of these two flags, daprd expects one status at once, or {@link #notFound}. */
+    static final String FETCH_ONLY = "MetadataFetchOnly";
+
+    static final String CHECK_ENDED = "CheckSubtreeTerminal";
+
     /** The two fields of an {@link Arrival} beside its event. */
     static final String GENERATION = "inlay-workflow-generation";
 
@@ -75,6 +80,11 @@ final class Protocol {
 
     static Mono<InvokeResponse> acknowledge(Mono<Void> work) {
         return work.thenReturn(new InvokeResponse(200, MessageHeaders.empty(), MessageBody.empty()));
+    }
+
+    /** For a stream, whose failure daprd would retry. */
+    static InvokeResponse notFound() {
+        return new InvokeResponse(404, MessageHeaders.empty(), MessageBody.empty());
     }
 
     /** A response of a stream. daprd checks its type. */

@@ -71,7 +71,8 @@ public final class WorkflowEngine {
         this.workflows = new WorkflowHost(
                 actors,
                 new WorkflowActor.Parts(
-                        new Step.Rules(context.app().appId(), context.maxBodySize()),
+                        new Step.Rules(
+                                context.app().appId(), context.app().namespaceOrDefault(), context.maxBodySize()),
                         settings.writesDaprReminders(),
                         worker,
                         workers,

@@ -77,6 +77,12 @@ final class WorkflowHost implements ActorHosts.Streaming {
     public Flux<InvokeResponse> stream(ActorKey key, InvokeRequest request) {
         if (!request.method().equals(Protocol.WAIT_FOR_STATUS)) {
             return Flux.error(new ActorMethodNotFoundException(key, request.method()));
+        } else if (Protocol.has(request, Protocol.FETCH_ONLY) || Protocol.has(request, Protocol.CHECK_ENDED)) {
+            return client.get()
+                    .status(key.id())
+                    .map(Protocol::typedResponse)
+                    .defaultIfEmpty(Protocol.notFound())
+                    .flux();
         }
         return client.get()
                 .localStatuses(key.id())
@@ -134,12 +140,14 @@ final class WorkflowHost implements ActorHosts.Streaming {
     }
 
     private static Letter.Event start(InvokeRequest request) {
-        HistoryEvent start =
-                Protocol.parse(CreateWorkflowInstanceRequest.parser(), request).getStartEvent();
+        CreateWorkflowInstanceRequest creation = Protocol.parse(CreateWorkflowInstanceRequest.parser(), request);
+        HistoryEvent.Builder start = creation.getStartEvent().toBuilder();
         if (!start.hasExecutionStarted()) {
             throw Refusal.INVALID.exception("the start of a workflow is missing: ", null);
+        } else if (creation.getEnforceUniqueInstanceId()) {
+            start.getExecutionStartedBuilder().setInlayNeedsNewId(true);
         }
-        return new Letter.Event(Arrival.of(start));
+        return new Letter.Event(Arrival.of(start.build()));
     }
 
     private static Letter.Event event(InvokeRequest request) {

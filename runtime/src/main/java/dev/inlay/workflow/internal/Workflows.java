@@ -129,6 +129,7 @@ public final class Workflows {
             ExecutionStartedEvent.Builder start = ExecutionStartedEvent.newBuilder()
                     .setName(request.getName())
                     .putAllTags(request.getTagsMap())
+                    .setInlayNeedsNewId(request.getEnforceUniqueInstanceId())
                     .setWorkflowInstance(WorkflowInstance.newBuilder()
                             .setInstanceId(id)
                             .setExecutionId(StringValue.of(RandomIds.uuid())));

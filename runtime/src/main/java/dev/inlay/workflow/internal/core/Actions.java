@@ -27,10 +27,13 @@ final class Actions {
     private Actions() {}
 
     /** Why the engine cannot do this; null if it can. */
-    static @Nullable String unsupported(WorkflowAction action) {
+    static @Nullable String unsupported(WorkflowAction action, String namespace) {
         if (action.getScheduleTask().getHistoryPropagationScopeValue() != 0
                 || action.getCreateChildWorkflow().getHistoryPropagationScopeValue() != 0) {
             return "Inlay does not propagate histories to activities and children (cure: pass what they need as their input)";
+        } else if (!Events.agree(routerOf(action).getTargetAppNamespace(), namespace)) {
+            return "an activity or a child cannot run outside the namespace '" + namespace
+                    + "' (cure: invoke the other application in an activity)";
         }
         return switch (action.getWorkflowActionTypeCase()) {
             case SCHEDULETASK, CREATETIMER, CREATECHILDWORKFLOW, COMPLETEWORKFLOW, WORKFLOWVERSIONNOTAVAILABLE -> null;

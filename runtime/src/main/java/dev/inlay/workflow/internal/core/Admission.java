@@ -115,7 +115,10 @@ public final class Admission {
             // The parent may have the result of this child already.
             return Verdict.HOLD;
         }
-        throw Refusal.alreadyExists(instance.id());
+        throw instance.hasEnded()
+                ? Refusal.EXISTS.exception(
+                        "the start needs an unused ID, but an ended workflow with ID '" + instance.id() + "' ", null)
+                : Refusal.alreadyExists(instance.id());
     }
 
     /** A child keeps its parent when it continues as new, but not its execution id. */

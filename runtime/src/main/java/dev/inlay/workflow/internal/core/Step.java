@@ -45,7 +45,7 @@ public final class Step {
     private static final int BEGINNING = 2;
 
     /** @param maxBytes of a message to a worker */
-    public record Rules(String appId, long maxBytes) {}
+    public record Rules(String appId, String namespace, long maxBytes) {}
 
     /** @param activity empty for the history */
     public record Payload(String activity, long bytes) {}
@@ -260,9 +260,9 @@ public final class Step {
     }
 
     /** A workflow that asks for something impossible fails, and begins nothing more. */
-    private static List<WorkflowAction> checked(List<WorkflowAction> actions) {
+    private List<WorkflowAction> checked(List<WorkflowAction> actions) {
         for (WorkflowAction action : actions) {
-            String reason = Actions.unsupported(action);
+            String reason = Actions.unsupported(action, rules.namespace());
             if (reason != null) {
                 return List.of(WorkflowAction.newBuilder()
                         .setId(action.getId())

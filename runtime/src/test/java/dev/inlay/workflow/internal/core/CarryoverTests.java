@@ -40,8 +40,8 @@ class CarryoverTests {
     }
 
     private static List<HistoryEvent> eventsOfNextGeneration(List<HistoryEvent> carryover) {
-        Step step =
-                new Step(new Instance("a"), List.of(START, FIRST, SECOND, THIRD), new Step.Rules("shop", 4096), NOW);
+        Step step = new Step(
+                new Instance("a"), List.of(START, FIRST, SECOND, THIRD), new Step.Rules("shop", "default", 4096), NOW);
         step.reply(
                 WorkflowResponse.newBuilder()
                         .addActions(WorkflowAction.newBuilder()

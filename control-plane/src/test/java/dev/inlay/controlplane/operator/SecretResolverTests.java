@@ -113,6 +113,16 @@ class SecretResolverTests {
     }
 
     @Test
+    void theConditionsOfAnAccessPolicyArePassedOn() {
+        JsonNode resolved = resolve(ResourceKind.WORKFLOW_ACCESS_POLICY, """
+                {"metadata":{"name":"p","namespace":"lab"},"spec":{"rules":[{"activities":[
+                  {"name":"ship","requires":[{"appID":"shop","eventType":"event.raised","name":"paid"}]}]}]}}""");
+
+        JsonNode condition = resolved.at("/spec/rules/0/activities/0/requires/0");
+        assertThat(condition.path("name").asText()).isEqualTo("paid");
+    }
+
+    @Test
     void managedFieldsAreRemoved() {
         JsonNode resolved = resolve(ResourceKind.RESILIENCY, """
                 {"metadata":{"name":"r","namespace":"lab","managedFields":[{"manager":"kubectl"}]},"spec":{}}""");

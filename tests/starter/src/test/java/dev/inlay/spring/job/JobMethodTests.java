@@ -13,8 +13,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -25,12 +27,14 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Methods of beans are called when their jobs are due. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobMethodTests {
 
     private static final JobOptions NOW = JobOptions.after(Duration.ZERO);
     private static final BlockingQueue<String> CALLS = new LinkedBlockingQueue<>();
 
-    private @Nullable ConfigurableApplicationContext context;
+    private final ConfigurableApplicationContext context = start(Invoices.class);
+    private final JobClient jobs = context.getBean(JobClient.class);
 
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -80,19 +84,20 @@ class JobMethodTests {
     }
 
     @AfterEach
-    void close() {
-        if (context != null) {
-            context.close();
-        }
+    void clear() {
         CALLS.clear();
     }
 
-    private JobClient start(Class<?>... beans) {
-        context = new SpringApplicationBuilder(Application.class)
+    @AfterAll
+    void close() {
+        context.close();
+    }
+
+    private static ConfigurableApplicationContext start(Class<?>... beans) {
+        return new SpringApplicationBuilder(Application.class)
                 .sources(beans)
                 .web(WebApplicationType.NONE)
                 .run("--spring.application.name=orders", "--invoice.job=invoice");
-        return context.getBean(JobClient.class);
     }
 
     private static @Nullable String nextCall() throws InterruptedException {
@@ -101,32 +106,33 @@ class JobMethodTests {
 
     @Test
     void aMethodGetsTheDataOfItsJobAndMayBlock() throws Exception {
-        start(Invoices.class).blocking().schedule("invoice", NOW, List.of(new Order(1), new Order(2)));
+        jobs.blocking().schedule("invoice", NOW, List.of(new Order(1), new Order(2)));
 
         assertThat(nextCall()).isEqualTo("send [Order[id=1], Order[id=2]] false");
     }
 
     @Test
     void aMethodCanReturnAPublisher() throws Exception {
-        start(Invoices.class).blocking().schedule("count", NOW);
+        jobs.blocking().schedule("count", NOW);
 
         assertThat(nextCall()).isEqualTo("count");
     }
 
     @Test
     void aLazyBeanIsCreatedWhenItsJobIsDue() throws Exception {
-        JobClient jobs = start(Late.class);
-        assertThat(CALLS).isEmpty();
-        jobs.blocking().schedule("late", NOW, Map.of("a", "b"));
+        try (ConfigurableApplicationContext lazy = start(Late.class)) {
+            assertThat(CALLS).isEmpty();
+            lazy.getBean(JobClient.class).blocking().schedule("late", NOW, Map.of("a", "b"));
 
-        assertThat(nextCall()).isEqualTo("created");
-        assertThat(nextCall()).isEqualTo("late {a=b}");
+            assertThat(nextCall()).isEqualTo("created");
+            assertThat(nextCall()).isEqualTo("late {a=b}");
+        }
     }
 
     @Test
     void twoMethodsForOneJobAreRejectedAtTheStart() {
         assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(() -> start(Invoices.class, Duplicate.class))
+                .isThrownBy(() -> start(Invoices.class, Duplicate.class).close())
                 .withMessageContaining("is for the job 'count'")
                 .withMessageContaining("Invoices.count")
                 .withMessageContaining("Duplicate.count");
@@ -135,7 +141,7 @@ class JobMethodTests {
     @Test
     void aMethodWithTwoParametersIsRejectedAtTheStart() {
         assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(() -> start(TooManyParameters.class))
+                .isThrownBy(() -> start(TooManyParameters.class).close())
                 .withMessageContaining("TooManyParameters.sum with @Job has 2 parameters");
     }
 }

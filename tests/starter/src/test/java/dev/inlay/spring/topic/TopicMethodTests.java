@@ -16,13 +16,14 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootConfiguration;
@@ -37,11 +38,14 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Methods of beans get the events of their topics, in an application without a web server. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TopicMethodTests {
 
     private static final BlockingQueue<String> CALLS = new LinkedBlockingQueue<>();
 
-    private @Nullable ConfigurableApplicationContext context;
+    private final ConfigurableApplicationContext context = start(Listener.class, Failing.class, Routes.class);
+    private final TestEvents events = context.getBean(TestEvents.class);
+    private final ConfigurableApplicationContext withoutMethods = start();
 
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -163,19 +167,23 @@ class TopicMethodTests {
     }
 
     @AfterEach
-    void close() {
-        if (context != null) {
-            context.close();
-        }
+    void clear() {
+        events.clear();
+        withoutMethods.getBean(TestEvents.class).clear();
         CALLS.clear();
     }
 
-    private TestEvents start(Class<?>... beans) {
-        context = new SpringApplicationBuilder(Application.class)
+    @AfterAll
+    void close() {
+        withoutMethods.close();
+        context.close();
+    }
+
+    private static ConfigurableApplicationContext start(Class<?>... beans) {
+        return new SpringApplicationBuilder(Application.class)
                 .sources(beans)
                 .web(WebApplicationType.NONE)
                 .run("--spring.application.name=shop", "--tea.topic=tea");
-        return context.getBean(TestEvents.class);
     }
 
     private static @Nullable String nextCall() throws InterruptedException {
@@ -184,34 +192,26 @@ class TopicMethodTests {
 
     @Test
     void aMethodGetsWhatIsPublishedAndMayBlock() throws Exception {
-        start(Listener.class);
-        PublishClient publish = context().getBean(PublishClient.class);
+        PublishClient publish = context.getBean(PublishClient.class);
 
         publish.blocking().publish("pubsub", "tea", List.of(new Tea("green", 2)));
 
         assertThat(nextCall()).isEqualTo("[Tea[name=green, amount=2]] false inlay.pubsub.delivery");
     }
 
-    private ConfigurableApplicationContext context() {
-        return Objects.requireNonNull(context);
-    }
-
     @Test
     void aMethodCanTakeTheWholeEventAndReturnAPublisher() throws Exception {
-        start(Listener.class)
-                .deliver(
-                        "pubsub",
-                        "delivered",
-                        new Tea("black", 1),
-                        PublishOptions.DEFAULT.withMetadata("cloudevent.type", "express"));
+        events.deliver(
+                "pubsub",
+                "delivered",
+                new Tea("black", 1),
+                PublishOptions.DEFAULT.withMetadata("cloudevent.type", "express"));
 
         assertThat(nextCall()).isEqualTo("express shop Tea[name=black, amount=1] delivered pubsub");
     }
 
     @Test
     void aMethodCanTakeSeveralEventsAtATime() throws Exception {
-        TestEvents events = start(Listener.class);
-
         events.deliver("pubsub", "many", new Tea("green", 1));
         events.deliver("pubsub", "stream", new Tea("black", 1));
 
@@ -221,8 +221,6 @@ class TopicMethodTests {
 
     @Test
     void anExceptionDecidesWhetherTheEventComesAgain() {
-        TestEvents events = start(Failing.class);
-
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> events.deliver("pubsub", "dropping", new Tea("hot", 1)))
                 .withMessage("no cup");
@@ -234,8 +232,6 @@ class TopicMethodTests {
 
     @Test
     void eventsThatAreNotAcceptedGoToTheDeadLetterTopic() {
-        TestEvents events = start(Failing.class);
-
         events.deliver("pubsub", "failing", new Tea("hot", 1));
         events.deliver("pubsub", "failing", new Tea("cold", 2));
         events.deliver("pubsub", "failing", "no tea");
@@ -247,8 +243,6 @@ class TopicMethodTests {
 
     @Test
     void anExpressionSelectsTheMethod() {
-        TestEvents events = start(Routes.class);
-
         for (int amount : new int[] {1, 7, 200}) {
             events.deliver("pubsub", "orders", new Tea("green", amount));
         }
@@ -264,9 +258,9 @@ class TopicMethodTests {
 
     @Test
     void aTestSeesWhatIsPublished() {
-        TestEvents events = start();
+        TestEvents events = withoutMethods.getBean(TestEvents.class);
 
-        context().getBean(PublishClient.class).blocking().publish("pubsub", "tea", new Tea("green", 2));
+        withoutMethods.getBean(PublishClient.class).blocking().publish("pubsub", "tea", new Tea("green", 2));
 
         assertThat(events.published("pubsub", "tea", Tea.class)).containsExactly(new Tea("green", 2));
         assertThat(events.publishedEvents("pubsub", "tea", Tea.class))
@@ -277,7 +271,7 @@ class TopicMethodTests {
 
     @Test
     void anEventThatNoMethodIsForCannotBeDelivered() {
-        TestEvents events = start();
+        TestEvents events = withoutMethods.getBean(TestEvents.class);
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> events.deliver("pubsub", "tea", 1))
@@ -289,7 +283,7 @@ class TopicMethodTests {
     @ValueSource(classes = {Twice.class, InvalidMatch.class, TwoParameters.class, NoList.class, EndpointWithList.class})
     void invalidMethodsAreRejectedAtTheStart(Class<?> bean) {
         assertThatExceptionOfType(InvalidMethodException.class)
-                .isThrownBy(() -> start(bean))
+                .isThrownBy(() -> start(bean).close())
                 .withMessageStartingWith("the method " + bean.getSimpleName() + ".")
                 .withMessageContaining("expected: ");
     }

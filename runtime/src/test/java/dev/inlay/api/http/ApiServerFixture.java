@@ -29,6 +29,7 @@ import dev.inlay.secret.SecretClient;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -159,9 +160,13 @@ final class ApiServerFixture implements AutoCloseable {
 
     /** Reads from a connection until the text contains {@code end}. */
     static String readUntil(Socket socket, String end) throws IOException {
+        return readUntil(socket.getInputStream(), end);
+    }
+
+    static String readUntil(InputStream input, String end) throws IOException {
         StringBuilder text = new StringBuilder();
         while (text.indexOf(end) < 0) {
-            int next = socket.getInputStream().read();
+            int next = input.read();
             if (next < 0) {
                 throw new IOException("the connection was closed after: " + text);
             }

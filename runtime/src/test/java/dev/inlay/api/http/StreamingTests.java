@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -206,12 +207,14 @@ class StreamingTests {
         api.start();
         Random random = new Random(1);
         try (Socket socket = api.connect()) {
+            // Without a buffer, each byte costs a system call.
+            InputStream responses = new BufferedInputStream(socket.getInputStream());
             for (int i = 0; i < 1_500; i++) {
                 String response = random.nextBoolean() ? "later" : "at once";
                 ApiServerFixture.write(
                         socket,
                         "GET /v1.0/invoke/x/method/" + response.replace(" ", "") + " HTTP/1.1\r\nHost: x\r\n\r\n");
-                ApiServerFixture.readUntil(socket, "\r\n\r\n" + response);
+                ApiServerFixture.readUntil(responses, "\r\n\r\n" + response);
             }
         }
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.blockhound.BlockHound;
@@ -54,6 +55,7 @@ class AllowedBlockingCallsTests {
 
     /** In a JVM of its own, because this one accepts every lock. */
     @Test
+    @Tag("slow")
     void anEventLoopCanSubmitWorkToALockedPoolAndShutItDown(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output.txt");
         Process check = new ProcessBuilder(

@@ -41,6 +41,7 @@ class ClusterSimulationTests {
     private int refused;
 
     @Test
+    @Tag("slow")
     void noActorRunsTwiceWhileInstancesCrashPauseAndLoseTheDatabase() {
         withFaults(5, Duration.ofMinutes(Long.getLong("inlay.cluster.minutes", 30)));
     }

@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
@@ -27,6 +28,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
  * An hour of an application that is killed, started again, stopped and slow, and fails at random, with a slow store. Afterwards
  * it is healthy for some minutes.
  */
+@Tag("slow")
 class LocalJobSchedulerSimulationTests {
 
     private static final int JOBS = 8;

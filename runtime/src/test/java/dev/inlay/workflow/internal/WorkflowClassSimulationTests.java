@@ -8,11 +8,13 @@ import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.BeanLab.Scripted;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** A workflow class with every kind of step, under faults. {@code -Dinlay.workflows.runs} makes it longer. */
+@Tag("slow")
 class WorkflowClassSimulationTests {
 
     private static final int RUNS = Integer.getInteger("inlay.workflows.runs", 15);

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -206,6 +207,7 @@ class WorkflowQueueTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void aCrashAtAnyWriteBreaksNoLimitAndLeaksNoPermit(boolean writesDaprReminders) {
         AtomicInteger left = new AtomicInteger();
         for (int crash = 1; left.get() <= 0; crash += 3) {

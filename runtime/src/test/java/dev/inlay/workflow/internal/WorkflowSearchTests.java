@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -397,6 +398,7 @@ class WorkflowSearchTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void theIndexAgreesWithAScanAfterACrashAtAnyWrite(boolean writesDaprReminders) {
         AtomicInteger left = new AtomicInteger();
         Consumer<Faults> crash = writer -> {
@@ -418,6 +420,7 @@ class WorkflowSearchTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void theIndexAgreesWithAScanAfterLostMessagesPausesAndMoves(boolean writesDaprReminders) {
         for (int seed = 1; seed <= Integer.getInteger("inlay.workflows.runs", 20); seed++) {
             lab = lab(seed, writesDaprReminders);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import reactor.util.retry.Retry;
  * A workflow with every kind of task, under faults. {@code -Dinlay.workflows.runs} makes it longer, {@code -Dinlay.workflows.seed} repeats
  * a run.
  */
+@Tag("slow")
 class WorkflowSimulationTests {
 
     private static final int RUNS = Integer.getInteger("inlay.workflows.runs", 20);

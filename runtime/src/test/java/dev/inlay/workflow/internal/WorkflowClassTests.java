@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class WorkflowClassTests {
         }
 
         @Test
+        @Tag("slow")
         void tenThousandStepsNeedNoReplayAndOneWriteEach() {
             beans.deploy(run -> ""
                     + IntStream.range(0, 10_000)
@@ -57,6 +59,7 @@ class WorkflowClassTests {
         }
 
         @Test
+        @Tag("slow")
         void tenThousandParallelActivitiesNeedNoReplayAndRunOnce() {
             beans.deploy(run -> ""
                     + run.flow

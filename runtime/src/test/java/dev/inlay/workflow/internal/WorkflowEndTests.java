@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -200,6 +201,7 @@ class WorkflowEndTests {
     }
 
     @Test
+    @Tag("slow")
     void anActivityWithoutALimitOutlastsAnOutageOfWeeks() {
         beans.deploy(run -> run.shop.insist("call"));
         beans.failing.add("call");

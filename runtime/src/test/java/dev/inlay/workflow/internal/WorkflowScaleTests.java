@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class WorkflowScaleTests {
 
     @ParameterizedTest
     @CsvSource({"false, 10000", "true, 1000"})
+    @Tag("slow")
     void aFanOutHasFewStepsAndAFixedNumberOfOperationsForEachTask(boolean writesDaprReminders, int count) {
         Lab lab = lab(1, Lab.settings(writesDaprReminders));
         lab.store.maxTransactionSize = 100;
@@ -65,6 +67,7 @@ class WorkflowScaleTests {
     }
 
     @Test
+    @Tag("slow")
     void eachOfTenThousandStepsHasOneWriteOfAFixedSize() {
         int count = 10_000;
         Lab lab = lab(1, Lab.settings(false));

@@ -3,9 +3,9 @@ package dev.inlay.job;
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -16,8 +16,8 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
     private static final Logger LOG = LoggerFactory.getLogger(DefaultJobChanges.class);
 
     @Override
-    public JobClient client(Mono<Boolean> isInTransaction, Function<PublishRequest, Mono<Void>> outbox) {
-        return new TransactionalJobClient(immediate, isInTransaction, outbox, time);
+    public JobClient client(JobOutbox outbox) {
+        return new TransactionalJobClient(immediate, outbox, time);
     }
 
     @Override

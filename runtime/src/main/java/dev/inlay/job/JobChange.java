@@ -3,6 +3,7 @@ package dev.inlay.job;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -78,11 +79,18 @@ record JobChange(
     PublishRequest toEvent() {
         return new PublishRequest(
                 JobChanges.DESTINATION,
-                "jobs",
+                topic(operation, name),
                 JsonCodec.standard().encode(this),
                 "application/json",
                 Map.of(BrokerMessage.KEY, "jobs"),
                 MessageHeaders.empty());
+    }
+
+    /** Lets an outbox find the changes of a job. A hash fits every column, and a collision only delays a change. */
+    static String topic(Operation operation, String name) {
+        return operation == Operation.DELETE_ALL
+                ? JobOutbox.ANY_JOB
+                : "job-" + Integer.toHexString(Objects.hashCode(name));
     }
 
     Mono<Void> applyTo(RawJobClient jobs) {

@@ -6,7 +6,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.JobChange.Operation;
-import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobNames;
@@ -18,7 +18,6 @@ import dev.inlay.time.TimeSource;
 import java.time.ZoneOffset;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -28,47 +27,40 @@ import reactor.core.publisher.Mono;
  * See {@link dev.inlay.job.internal.JobChanges#client}. It checks a change as a scheduler will, because the caller cannot be told
  * after the commit.
  */
-record TransactionalJobClient(
-        DefaultJobClient immediate,
-        Mono<Boolean> isInTransaction,
-        Function<PublishRequest, Mono<Void>> outbox,
-        TimeSource time)
-        implements JobClient {
+record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, TimeSource time) implements JobClient {
 
     /** Every outbox and scheduler takes this much. */
     private static final int MAX_DATA = 512 * 1024;
 
     @Override
     public Mono<Void> schedule(String name, JobOptions options, @Nullable Object data) {
-        return either(
-                () -> store(scheduling(Operation.SCHEDULE, name, options, data)),
-                immediate.schedule(name, options, data));
+        return offer(Operation.SCHEDULE, name, operation -> scheduling(operation, name, options, data))
+                .flatMap(isStored -> isStored ? Mono.empty() : immediate.schedule(name, options, data));
     }
 
     @Override
     public Mono<Boolean> scheduleIfAbsent(String name, JobOptions options, @Nullable Object data) {
-        return either(
-                () -> store(scheduling(Operation.SCHEDULE_IF_ABSENT, name, options, data))
-                        .then(get(name).hasElement().map(exists -> !exists)),
-                immediate.scheduleIfAbsent(name, options, data));
+        return offer(Operation.SCHEDULE_IF_ABSENT, name, operation -> scheduling(operation, name, options, data))
+                .flatMap(isStored -> isStored
+                        ? get(name).hasElement().map(exists -> !exists)
+                        : immediate.scheduleIfAbsent(name, options, data));
     }
 
     @Override
     public Mono<Void> delete(String name) {
-        return either(() -> store(deleting(Operation.DELETE, name)), immediate.delete(name));
+        return offer(Operation.DELETE, name, operation -> deleting(operation, name))
+                .flatMap(isStored -> isStored ? Mono.empty() : immediate.delete(name));
     }
 
     @Override
     public Mono<Void> deleteAll(String namePrefix) {
-        return either(() -> store(deleting(Operation.DELETE_ALL, namePrefix)), immediate.deleteAll(namePrefix));
+        return offer(Operation.DELETE_ALL, namePrefix, operation -> deleting(operation, namePrefix))
+                .flatMap(isStored -> isStored ? Mono.empty() : immediate.deleteAll(namePrefix));
     }
 
-    private <T> Mono<T> either(Supplier<Mono<T>> inTransaction, Mono<T> otherwise) {
-        return isInTransaction.flatMap(isActive -> isActive ? inTransaction.get() : otherwise);
-    }
-
-    private Mono<Void> store(JobChange change) {
-        return outbox.apply(change.toEvent());
+    private Mono<Boolean> offer(Operation operation, String name, Function<Operation, JobChange> change) {
+        return Mono.defer(() -> outbox.offer(
+                JobChange.topic(operation, name), () -> change.apply(operation).toEvent()));
     }
 
     private JobChange scheduling(Operation operation, String name, JobOptions options, @Nullable Object data) {
@@ -108,12 +100,12 @@ record TransactionalJobClient(
 
     @Override
     public Mono<ScheduledJob> get(String name) {
-        return immediate.get(name);
+        return outbox.keepTransaction(immediate.get(name).flux()).singleOrEmpty();
     }
 
     @Override
     public Flux<ScheduledJob> list() {
-        return immediate.list();
+        return outbox.keepTransaction(immediate.list());
     }
 
     @Override

@@ -38,7 +38,8 @@ record ActorMessaging(Function<Class<?>, Object> clients) {
 
     /** @param turn gets the changes */
     JobClient jobClient(Consumer<PublishRequest> turn) {
-        return client(JobChanges.class).client(Mono.just(true), change -> Mono.fromRunnable(() -> turn.accept(change)));
+        return client(JobChanges.class).client((topic, change) -> Mono.fromRunnable(() -> turn.accept(change.get()))
+                .thenReturn(true));
     }
 
     /** Sends what one of these clients has given to a turn. */

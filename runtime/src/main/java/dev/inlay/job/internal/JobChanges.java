@@ -15,12 +15,8 @@ public interface JobChanges {
     /** In the place of the name of a broker. A release that does not know it finds no such component, and keeps the events. */
     String DESTINATION = "inlay:jobs";
 
-    /**
-     * A client whose changes in a transaction go to an outbox. It does not leave the caller's thread before it calls that.
-     *
-     * @param isInTransaction whether the subscriber is in one; otherwise a change is made at once
-     */
-    JobClient client(Mono<Boolean> isInTransaction, Function<PublishRequest, Mono<Void>> outbox);
+    /** A client that offers each change to an outbox. It does not leave the caller's thread before it does so. */
+    JobClient client(JobOutbox outbox);
 
     /** The clock from which delays count. */
     TimeSource time();

@@ -248,7 +248,8 @@ class ArchitectureTests {
                 .should()
                 .beFreeOfCycles();
 
-        assertThatThrownBy(() -> withoutExceptions.check(classes.that(resideInAnyPackage("dev.inlay", "dev.inlay.api"))))
+        assertThatThrownBy(
+                        () -> withoutExceptions.check(classes.that(resideInAnyPackage("dev.inlay", "dev.inlay.api"))))
                 .hasMessageContaining("ApiConfiguration.read");
     }
 

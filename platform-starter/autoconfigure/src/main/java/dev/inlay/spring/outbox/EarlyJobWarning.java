@@ -43,7 +43,7 @@ final class EarlyJobWarning {
                     }
                     return false;
                 });
-        return changes.client(waitsForCommit, changes::apply);
+        return changes.client((topic, change) -> waitsForCommit);
     }
 
     /** Does not ask the databases, because their beans may depend on the client. */

@@ -10,11 +10,8 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +24,6 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
@@ -159,28 +155,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     @Override
     public Mono<Void> afterCommit(Runnable action) {
-        return Mono.fromRunnable(
-                () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                    private final Set<Object> laterSavepoints = Collections.newSetFromMap(new IdentityHashMap<>());
-                    private boolean isRolledBack;
-
-                    @Override
-                    public void savepoint(Object savepoint) {
-                        laterSavepoints.add(savepoint);
-                    }
-
-                    @Override
-                    public void savepointRollback(Object savepoint) {
-                        isRolledBack |= !laterSavepoints.contains(savepoint);
-                    }
-
-                    @Override
-                    public void afterCommit() {
-                        if (!isRolledBack) {
-                            action.run();
-                        }
-                    }
-                }));
+        return Mono.fromRunnable(() -> AfterCommitActions.add(action));
     }
 
     @Override

@@ -18,4 +18,8 @@ public final class MissingTableException extends RuntimeException {
                         + " inlay.outbox.create-tables=true)\n" + statements,
                 cause);
     }
+
+    MissingTableException(MissingTableException missing, String moreStatements) {
+        super(missing.getMessage() + "\n" + moreStatements, missing.getCause());
+    }
 }

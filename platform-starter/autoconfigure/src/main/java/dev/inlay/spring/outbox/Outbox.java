@@ -4,6 +4,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
@@ -22,8 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Stores the events that an application publishes in a database transaction, in the same transaction, and publishes them after
@@ -106,12 +109,37 @@ public final class Outbox implements DatabaseService {
     }
 
     private JobClient jobClient(InlayRuntime runtime, Function<OutboxRelay, Mono<Boolean>> isUsable) {
-        Mono<Boolean> isInTransaction = ofTransaction().flatMap(isUsable).switchIfEmpty(Mono.fromSupplier(() -> {
-            warnIfInOtherTransaction("A job was changed", "change it");
-            return false;
-        }));
-        return runtime.client(JobChanges.class)
-                .client(isInTransaction, change -> ofTransaction().single().flatMap(relay -> relay.store(change)));
+        return runtime.client(JobChanges.class).client(new JobOutbox() {
+            @Override
+            public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change) {
+                return ofTransaction()
+                        .flatMap(relay -> isUsable.apply(relay)
+                                .flatMap(usable ->
+                                        usable ? relay.store(change.get()).thenReturn(true) : Mono.just(false)))
+                        .switchIfEmpty(Mono.defer(() -> offerWithoutTransaction(topic, change)));
+            }
+
+            /** A JDBC transaction belongs to its thread. */
+            @Override
+            public <T> Flux<T> keepTransaction(Flux<T> read) {
+                return Flux.deferContextual(
+                        context -> ThreadTransaction.isWritable() && !Schedulers.isInNonBlockingThread()
+                                ? Mono.justOrEmpty(BlockingCalls.await(
+                                                read.collectList().contextWrite(context),
+                                                "a read of jobs in a JDBC transaction",
+                                                "R2DBC"))
+                                        .flatMapIterable(all -> all)
+                                : read);
+            }
+        });
+    }
+
+    private Mono<Boolean> offerWithoutTransaction(String topic, Supplier<PublishRequest> change) {
+        warnIfInOtherTransaction("A job was changed", "change it");
+        boolean holdsConnection = TransactionSynchronizationManager.isActualTransactionActive();
+        return Flux.fromIterable(relays)
+                .concatMap(relay -> relay.appendBehindSameJob(topic, change, holdsConnection))
+                .any(isStored -> isStored);
     }
 
     WorkflowOutbox ofWorkflows() {

@@ -4,6 +4,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.BlockingCalls;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +36,7 @@ final class OutboxRelay {
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     /** Short, because the caller may be holding the last connection of the pool. */
-    private static final Duration MAX_LOOKUP = Duration.ofMillis(200);
+    static final Duration MAX_LOOKUP = Duration.ofMillis(200);
 
     private static final String CURE =
             " (cure: create it with the statements in the log, or set inlay.outbox.create-tables=true)";
@@ -49,6 +51,7 @@ final class OutboxRelay {
     private final Map<String, ComponentRelay> components = new ConcurrentHashMap<>();
     private final SendingOrder inMemory = new SendingOrder();
     private final RecentKeys recentWorkflows;
+    private final JobChangeOrder jobs;
 
     /** One at a time, so that they leave the pool to the application, and a thread to the relay. */
     private final Limiter lookups = new Limiter("the lookups in the outbox", 1, new QueueLimit(1_000, 1 << 20));
@@ -80,6 +83,8 @@ final class OutboxRelay {
         this.broker = broker;
         this.time = time;
         this.recentWorkflows = new RecentKeys(time);
+        this.jobs = new JobChangeOrder(
+                table, () -> component(JobChanges.DESTINATION).wake(), time);
         this.pollInterval = settings.pollInterval();
         this.isInMemory = settings.isInMemory();
     }
@@ -139,7 +144,19 @@ final class OutboxRelay {
             return database.afterCommit(() -> sendFromMemory(event)
                     .subscribe(null, error -> LOG.warn("An event was not published: {}", ErrorMessages.of(error))));
         }
+        // Also before the commit, because the application's own afterCommit may come first.
+        jobs.remember(event);
         return table.add(event, time.now()).then(Mono.defer(() -> database.afterCommit(() -> committed(event))));
+    }
+
+    /** Stores a change of a job outside a transaction if a committed change of that job waits, and tells whether it did. */
+    Mono<Boolean> appendBehindSameJob(String topic, Supplier<PublishRequest> change, boolean holdsConnection) {
+        if (isTableMissing() || isInMemory.test(JobChanges.DESTINATION)) {
+            return Mono.just(false);
+        }
+        return jobs.mayConflict(topic, state == TableState.READY, holdsConnection)
+                .flatMap(conflicts ->
+                        conflicts ? jobs.append(change.get(), holdsConnection).thenReturn(true) : Mono.just(false));
     }
 
     /** A signal must not overtake the start of its workflow. */
@@ -168,6 +185,7 @@ final class OutboxRelay {
 
     private void committed(PublishRequest event) {
         state = TableState.READY;
+        jobs.remember(event);
         String workflow = workflowOf(event);
         if (workflow != null) {
             recentWorkflows.add(workflow);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import reactor.core.publisher.Mono;
 
@@ -83,12 +84,14 @@ final class OutboxTable {
     private final String app;
     private final String name;
     private final Schema schema;
+    private final Schema leaseSchema;
 
     OutboxTable(SqlDatabase database, OutboxSettings settings) {
         this.database = database;
         this.app = settings.app();
         this.name = settings.table();
         this.schema = new Schema(database, settings.mayCreateTables().test(database), name, List.of(DEFINITION));
+        this.leaseSchema = RelayLease.schema(database, settings);
     }
 
     String name() {
@@ -96,7 +99,14 @@ final class OutboxTable {
     }
 
     Mono<Void> initialize() {
-        return schema.initialize();
+        return schema.initialize().onErrorResume(MissingTableException.class, this::withLeaseTable);
+    }
+
+    /** A migration with this table alone would let events be stored, but never published. */
+    private <T> Mono<T> withLeaseTable(MissingTableException missing) {
+        return leaseSchema
+                .statements()
+                .flatMap(statements -> Mono.error(new MissingTableException(missing, statements)));
     }
 
     Mono<Boolean> exists() {
@@ -107,12 +117,21 @@ final class OutboxTable {
     Mono<Boolean> existsWith(String pubsub) {
         return schema.isSupported()
                 .flatMap(isSupported -> isSupported ? exists() : Mono.just(false))
-                .flatMap(exists -> exists ? count() : Mono.just(List.<Group>of()))
-                .map(groups -> groups.stream().anyMatch(group -> group.pubsub().equals(pubsub)));
+                .flatMap(exists -> exists ? hasTopic(pubsub, List.of()) : Mono.just(false));
     }
 
     /** Adds an event in the caller's transaction. */
     Mono<Void> add(PublishRequest event, Instant now) {
+        return insert(event, now, database::updateInTransaction);
+    }
+
+    /** Adds an event in a transaction of its own. */
+    Mono<Void> addAndCommit(PublishRequest event, Instant now) {
+        return insert(event, now, database::update);
+    }
+
+    private Mono<Void> insert(
+            PublishRequest event, Instant now, BiFunction<String, Map<String, ?>, Mono<Long>> update) {
         String key = new BrokerMessage(event.topic(), event.data(), event.metadata()).key();
         Map<String, Object> values = Map.of(
                 "app", app,
@@ -124,12 +143,13 @@ final class OutboxTable {
                 "data", event.data(),
                 "now", now.toEpochMilli());
         return schema.checkNotRefused()
-                .then(database.updateInTransaction(
+                .then(update.apply(
                         "INSERT INTO " + name
                                 + " (app, pubsub, topic, message_key, content_type, metadata, data, created_at, rejected)"
                                 + " VALUES (:app, :pubsub, :topic, :key, :type, :metadata, :data, :now, 0)",
                         values))
                 .onErrorResume(InvalidDataAccessResourceUsageException.class, schema::missing)
+                .onErrorResume(MissingTableException.class, this::withLeaseTable)
                 .then();
     }
 
@@ -165,6 +185,17 @@ final class OutboxTable {
                         Map.of("app", app, "pubsub", pubsub, "passed", 0L, "key", key),
                         row -> row.number("events"))
                 .map(counts -> counts.get(0) > 0);
+    }
+
+    /** Whether an event with one of the topics waits, rejected or not. Without topics, whether any event does. */
+    Mono<Boolean> hasTopic(String pubsub, List<String> topics) {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub));
+        String sql = "SELECT COUNT(*) AS events FROM " + name + " WHERE app = :app AND pubsub = :pubsub";
+        if (!topics.isEmpty()) {
+            sql += " AND topic IN (:topics)";
+            values.put("topics", topics);
+        }
+        return database.query(sql, values, row -> row.number("events")).map(counts -> counts.get(0) > 0);
     }
 
     /** Reads events that are rejected. */

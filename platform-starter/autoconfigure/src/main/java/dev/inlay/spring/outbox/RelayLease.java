@@ -22,6 +22,8 @@ final class RelayLease {
     /** The owner is gone after this time. */
     static final Duration EXPIRY = Duration.ofSeconds(3);
 
+    private static final String SUFFIX = "_lease";
+
     private static final List<String> DEFINITION = List.of(
             "CREATE TABLE {table} (app VARCHAR(255) PRIMARY KEY, owner VARCHAR(36) NOT NULL, beat BIGINT NOT NULL){options}");
 
@@ -41,9 +43,14 @@ final class RelayLease {
     RelayLease(SqlDatabase database, OutboxSettings settings, TimeSource time) {
         this.database = database;
         this.app = settings.app();
-        this.table = settings.table() + "_lease";
-        this.schema = new Schema(database, settings.mayCreateTables().test(database), table, List.of(DEFINITION));
+        this.table = settings.table() + SUFFIX;
+        this.schema = schema(database, settings);
         this.time = time;
+    }
+
+    static Schema schema(SqlDatabase database, OutboxSettings settings) {
+        return new Schema(
+                database, settings.mayCreateTables().test(database), settings.table() + SUFFIX, List.of(DEFINITION));
     }
 
     String tableName() {

@@ -171,6 +171,15 @@ final class Schema {
     }
 
     private MissingTableException missing(SqlFormat format, int found, @Nullable Throwable cause) {
-        return new MissingTableException(table, String.join(";\n", format.statementsAfter(found)) + ";", cause);
+        return new MissingTableException(table, statements(format, found), cause);
+    }
+
+    /** The statements that create the table. */
+    Mono<String> statements() {
+        return format().map(format -> statements(format, 0));
+    }
+
+    private static String statements(SqlFormat format, int found) {
+        return String.join(";\n", format.statementsAfter(found)) + ";";
     }
 }

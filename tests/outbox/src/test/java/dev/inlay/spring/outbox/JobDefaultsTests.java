@@ -2,8 +2,10 @@ package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.InlayRuntime;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
@@ -35,6 +37,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Flux;
 
 /** Jobs in transactions with each version of the defaults. The contexts have only the runtime and a database. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -231,6 +234,92 @@ class JobDefaultsTests {
         withJdbc(VERSION_2, NO_TABLES, "inlay.outbox.jobs=true")
                 .run(context -> assertThatExceptionOfType(MissingTableException.class)
                         .isThrownBy(() -> commit(() -> jobs(context).schedule("refused", LATER))));
+    }
+
+    @Test
+    void the_statements_in_the_error_create_all_that_jobs_need() {
+        withJdbc(NO_TABLES, "inlay.outbox.jobs=true").run(context -> {
+            String error = catchThrowable(() -> commit(() -> jobs(context).schedule("refused", LATER)))
+                    .getMessage();
+            sql.execute(error.substring(error.indexOf("CREATE TABLE")));
+            commit(() -> jobs(context).schedule("stored", LATER));
+
+            awaitJobs(context, "stored");
+        });
+    }
+
+    @Test
+    void a_change_outside_a_transaction_does_not_overtake_a_committed_change_of_its_job() {
+        withJdbc(VERSION_2).run(owner -> {
+            BlockingJobClient jobs = jobs(owner);
+            withJdbc(VERSION_2).run(other -> {
+                BlockingJobClient ofOther = jobs(other);
+                commit(() -> {
+                    jobs.delete("blocker");
+                    // The relay holds back all later changes.
+                    sql.update("UPDATE inlay_outbox SET rejected = 1, data = X'00'");
+                    jobs.delete("rescheduled");
+                    jobs.schedule("deleted", LATER);
+                    jobs.schedule("old-1", LATER);
+                });
+                ofOther.schedule("rescheduled", LATER);
+                ofOther.delete("deleted");
+                jobs.schedule("unrelated", LATER);
+                ofOther.deleteAll("old-");
+                jobs.scheduleIfAbsent("old-2", LATER, null);
+                assertThat(names(owner)).containsExactly("unrelated");
+            });
+            sql.update("DELETE FROM inlay_outbox WHERE rejected = 1");
+
+            awaitJobs(owner, "rescheduled", "unrelated", "old-2");
+        });
+    }
+
+    @Test
+    void a_change_after_the_commit_keeps_its_order_while_the_caller_holds_the_last_connection() {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setDataSource(database);
+        pool.setMaximumPoolSize(1);
+        JdbcTransactionManager ofPool = new JdbcTransactionManager(pool);
+        application(VERSION_2)
+                .withBean(DataSource.class, () -> pool)
+                .withBean(JdbcTransactionManager.class, () -> ofPool)
+                .run(context -> {
+                    BlockingJobClient jobs = jobs(context);
+                    new TransactionTemplate(ofPool).executeWithoutResult(status -> {
+                        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                            @Override
+                            public void afterCommit() {
+                                jobs.schedule("moved", LATER);
+                            }
+                        });
+                        jobs.delete("moved");
+                        jobs.schedule("after the deletion", LATER);
+                    });
+
+                    awaitJobs(context, "moved", "after the deletion");
+                });
+    }
+
+    @Test
+    void a_reactive_chain_of_thousands_stays_in_its_jdbc_transaction_and_adds_one_synchronization() {
+        withJdbc(VERSION_2).run(context -> {
+            JobClient jobs = context.getBean(JobClient.class);
+            rollBack(() -> {
+                int before =
+                        TransactionSynchronizationManager.getSynchronizations().size();
+                jobs.list()
+                        .then(jobs.get("any"))
+                        .thenMany(Flux.range(0, 2_000).concatMap(i -> jobs.scheduleIfAbsent("job-" + i, LATER, null)))
+                        .blockLast(LIMIT);
+
+                assertThat(sql.queryForList("SELECT id FROM inlay_outbox")).hasSize(2_000);
+                assertThat(TransactionSynchronizationManager.getSynchronizations())
+                        .hasSize(before + 1);
+            });
+
+            assertThat(names(context)).isEmpty();
+        });
     }
 
     /** Each instance has a scheduler of its own here, which shows who has applied a change. */

@@ -11,6 +11,8 @@ import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workflows of {@link SampleWorker} that daprd and Inlay have left in a store open and continue. */
 class StoredWorkflowsTests {
@@ -28,9 +30,10 @@ class StoredWorkflowsTests {
         }
     }
 
-    @Test
-    void whatInlayHasStoredContinuesWithItsGuardAndItsTimer(@TempDir Path folder) throws Exception {
-        try (LoadedStore store = new LoadedStore("after-cedbf669/workflows.sql", folder, "2026-11-02T09:00:01Z")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"after-cedbf669/workflows.sql", "89d4ba38/workflows.sql"})
+    void whatInlayHasStoredContinuesWithItsGuardAndItsTimer(String fixture, @TempDir Path folder) throws Exception {
+        try (LoadedStore store = new LoadedStore(fixture, folder, "2026-11-02T09:00:01Z")) {
             WorkflowCalls calls = open(store, "inlay");
 
             assertThat(calls.output("nap")).isEqualTo("Wake(PT1H)@now");

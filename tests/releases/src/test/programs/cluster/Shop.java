@@ -11,6 +11,11 @@ import dev.inlay.lock.LockClient;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.state.StateClient;
+import dev.inlay.workflow.Activities;
+import dev.inlay.workflow.Run;
+import dev.inlay.workflow.Workflow;
+import dev.inlay.workflow.WorkflowClient;
+import dev.inlay.workflow.WorkflowContext;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -43,6 +48,42 @@ public class Shop {
         }
     }
 
+    @Activities("Payments")
+    public static class Payments {
+
+        public UUID reserve(UUID payment) {
+            return payment;
+        }
+
+        public void capture(String id, UUID reserved, UUID payment) {
+            if (!reserved.equals(payment)) {
+                System.out.println("> failed to replay the UUID of " + id);
+            }
+            System.out.println("> paid " + id);
+        }
+    }
+
+    /** Those that sleep while an instance joins or leaves are replayed by another one. */
+    @Workflow("Payment")
+    public static class Payment {
+
+        private final WorkflowContext flow;
+        private final Payments payments;
+
+        Payment(WorkflowContext flow, Payments payments) {
+            this.flow = flow;
+            this.payments = payments;
+        }
+
+        @Run
+        public void run() {
+            UUID payment = flow.uuid();
+            UUID reserved = flow.async(() -> payments.reserve(payment)).join();
+            flow.sleep(Duration.ofSeconds(3));
+            payments.capture(flow.id(), reserved, payment);
+        }
+    }
+
     @Topic(name = "orders")
     void ordered(String id) {
         System.out.println("> received " + id);
@@ -71,12 +112,21 @@ public class Shop {
             for (int round = 0; !stop.await(10, TimeUnit.MILLISECONDS); round++) {
                 try {
                     order(context, "counter" + round % 20);
+                    if (round % 10 == 0) {
+                        bill(context);
+                    }
                 } catch (RuntimeException e) {
                     System.out.println("> failed " + e);
                 }
             }
         }
         System.out.println("> stopped");
+    }
+
+    private static void bill(ConfigurableApplicationContext context) {
+        String id = UUID.randomUUID().toString();
+        context.getBean(WorkflowClient.class).blocking().start(Payment.class, id, Payment::run);
+        System.out.println("> billed " + id);
     }
 
     private static void order(ConfigurableApplicationContext context, String counter) {

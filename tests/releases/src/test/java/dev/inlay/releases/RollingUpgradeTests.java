@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The instances of a cluster of the last release are replaced one by one, while each calls actors, saves, publishes and schedules. */
+/** The instances of a cluster of the last release are replaced one by one, while each calls actors, saves, publishes, schedules and runs workflows. */
 class RollingUpgradeTests {
 
     private static final String STARTER = "inlay-spring-boot-starter";
@@ -74,8 +74,11 @@ class RollingUpgradeTests {
 
         ChildProcess last = started.get(started.size() - 1);
         List<String> acknowledged = printed("ordered");
+        List<String> billed = printed("billed");
         last.awaitReady(() -> Set.copyOf(printed("received")).containsAll(acknowledged)
                 && Set.copyOf(printed("triggered")).containsAll(acknowledged));
+        assertThat(billed).isNotEmpty();
+        last.awaitReady(() -> Set.copyOf(printed("paid")).containsAll(billed));
         stopInstances();
         assertThat(printed("failed")).isEmpty();
         printed("counted").stream()

@@ -19,12 +19,14 @@ spec:
       containers:
       - name: application
         image: ${registry}/client-service:${tag}
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: ${pullPolicy}
         # Without this request, a restarting control plane could take all CPU time of a busy node.
         resources:
           requests:
             cpu: 50m
         env:
+        - name: JAVA_TOOL_OPTIONS
+          value: ${jvm}
         - name: APP_PORT
           value: "3001"
         readinessProbe:
@@ -32,3 +34,4 @@ spec:
             path: /actuator/health/readiness
             port: 3001
           periodSeconds: 1
+          timeoutSeconds: 5

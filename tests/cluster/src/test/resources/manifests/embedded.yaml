@@ -18,9 +18,11 @@ spec:
     spec:
       containers:
       - name: application
-        image: ${image}
-        imagePullPolicy: IfNotPresent
+        image: ${registry}/order-service:${tag}
+        imagePullPolicy: ${pullPolicy}
         env:
+        - name: JAVA_TOOL_OPTIONS
+          value: ${jvm}
         - name: APP_PORT
           value: "3000"
         # The test sends calls through the API of the embedded runtime.
@@ -31,3 +33,4 @@ spec:
             path: /actuator/health/readiness
             port: 3000
           periodSeconds: 1
+          timeoutSeconds: 5

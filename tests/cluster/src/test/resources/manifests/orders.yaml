@@ -1,3 +1,16 @@
+# client-service subscribes to a topic.
+apiVersion: dapr.io/v1alpha1
+kind: Component
+metadata:
+  name: pubsub
+spec:
+  type: pubsub.redis
+  version: v1
+  initTimeout: 30s
+  metadata:
+  - name: redisHost
+    value: redis-master:6379
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -19,12 +32,14 @@ spec:
       containers:
       - name: application
         image: ${registry}/order-service:${tag}
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: ${pullPolicy}
         # Without this request, a restarting control plane could take all CPU time of a busy node.
         resources:
           requests:
             cpu: 50m
         env:
+        - name: JAVA_TOOL_OPTIONS
+          value: ${jvm}
         - name: APP_PORT
           value: "3000"
         readinessProbe:
@@ -32,6 +47,7 @@ spec:
             path: /actuator/health/readiness
             port: 3000
           periodSeconds: 1
+          timeoutSeconds: 5
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -53,11 +69,13 @@ spec:
       containers:
       - name: application
         image: ${registry}/client-service:${tag}
-        imagePullPolicy: IfNotPresent
+        imagePullPolicy: ${pullPolicy}
         resources:
           requests:
             cpu: 50m
         env:
+        - name: JAVA_TOOL_OPTIONS
+          value: ${jvm}
         - name: APP_PORT
           value: "3001"
         readinessProbe:
@@ -65,3 +83,4 @@ spec:
             path: /actuator/health/readiness
             port: 3001
           periodSeconds: 1
+          timeoutSeconds: 5

@@ -39,6 +39,7 @@ spec:
       - name: redis
         image: ${image}
         imagePullPolicy: IfNotPresent
+        command: [redis-server]
         args: ["--bind", "0.0.0.0", "--protected-mode", "no", "--save", ""]
         # Without this request, a restarting control plane could take all CPU time of a busy node.
         resources:

@@ -5,6 +5,7 @@ metadata:
 spec:
   type: state.redis
   version: v1
+  initTimeout: 30s
   metadata:
   - name: redisHost
     value: ${host}

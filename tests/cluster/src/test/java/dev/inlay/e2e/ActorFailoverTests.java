@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -30,12 +31,14 @@ class ActorFailoverTests {
     private static final int APP_PORT = 3000;
     private static final int CUSTOMERS = 8;
     private static final int REPLICAS = 3;
+    private static final int KINDS_OF_FAULTS = 3;
     private static final Duration DURATION = Duration.ofSeconds(Long.getLong("inlay.failover.seconds", 60));
 
     private static Cluster cluster;
 
     private final AtomicLong orders = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private volatile boolean isOver;
 
     @BeforeAll
     static void startApplications() {
@@ -51,8 +54,7 @@ class ActorFailoverTests {
     @AfterAll
     static void cleanUp() {
         if (cluster != null) {
-            cluster.deleteNamespace(NAMESPACE);
-            ControlPlane.uninstall(cluster);
+            ControlPlane.uninstall(cluster, NAMESPACE);
             cluster.close();
         }
     }
@@ -65,25 +67,26 @@ class ActorFailoverTests {
         try {
             List<Future<Void>> results = new ArrayList<>();
             for (int i = 0; i < CUSTOMERS; i++) {
-                results.add(customers.submit(customer("customer" + i, new Random(i), end)));
+                results.add(customers.submit(customer("customer" + i, new Random(i))));
             }
             disturb(new Random(Long.getLong("inlay.failover.seed", Long.getLong("inlay.seed", 1))), end);
+            isOver = true;
             for (Future<Void> result : results) {
-                result.get();
+                result.get(2, TimeUnit.MINUTES);
             }
         } finally {
             customers.shutdownNow();
         }
         assertThat(orders.get()).as("orders, of which %s failed", failures).isGreaterThan(10 * CUSTOMERS);
-        System.out.println(orders + " orders, " + failures + " failed requests in " + DURATION.toSeconds() + " s");
+        System.out.println(orders + " orders, " + failures + " failed requests");
     }
 
     /** Orders for 1, again and again. After a failure, an order for nothing tells whether the last one was counted. */
-    private Callable<Void> customer(String name, Random random, long end) {
+    private Callable<Void> customer(String name, Random random) {
         return () -> {
             int total = 0;
             boolean isKnown = true;
-            while (System.nanoTime() < end || !isKnown) {
+            while ((!isOver || !isKnown) && !Thread.currentThread().isInterrupted()) {
                 Integer response = order(name, isKnown ? 1 : 0, random);
                 if (response == null) {
                     failures.incrementAndGet();
@@ -116,16 +119,17 @@ class ActorFailoverTests {
         }
     }
 
+    /** Causes each kind of fault once, however slowly pods start, and then random ones until the end. */
     private static void disturb(Random random, long end) {
-        while (System.nanoTime() < end) {
+        for (int round = 0; round < KINDS_OF_FAULTS || System.nanoTime() < end; round++) {
             List<Pod> pods = cluster.pods(NAMESPACE, "app", APP);
             Pod pod = pods.get(random.nextInt(pods.size()));
             int replicas = REPLICAS;
-            switch (random.nextInt(3)) {
+            switch (round < KINDS_OF_FAULTS ? round : random.nextInt(KINDS_OF_FAULTS)) {
                 case 0 -> cluster.client().resource(pod).withGracePeriod(0).delete();
                 case 1 -> cluster.client().resource(pod).delete();
                 default -> {
-                    replicas = REPLICAS - 1 + random.nextInt(3);
+                    replicas = random.nextBoolean() ? REPLICAS - 1 : REPLICAS + 1;
                     cluster.scale(NAMESPACE, APP, replicas);
                 }
             }

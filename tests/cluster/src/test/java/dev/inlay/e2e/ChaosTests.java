@@ -51,11 +51,11 @@ class ChaosTests {
         cluster = ControlPlane.connectToEmptyCluster();
         assertThat(ControlPlane.install()).satisfies(ControlPlane::hasSucceeded);
         TestApplications.createNamespaceWithStore(cluster, NAMESPACE);
-        cluster.apply(NAMESPACE, Samples.manifest("node.yaml"));
+        cluster.apply(NAMESPACE, Samples.receiver());
         TestApplications.applyOrderServices(cluster, NAMESPACE);
         cluster.awaitReady(NAMESPACE, "app", "node", 1, "2/2");
         cluster.awaitReady(NAMESPACE, "app", "order-service", 1, "1/1");
-        cluster.apply(NAMESPACE, Samples.manifest("python.yaml"));
+        cluster.apply(NAMESPACE, Samples.sender());
         cluster.awaitReady(NAMESPACE, "app", "python", 1, "2/2");
         cluster.awaitReady(NAMESPACE, "app", "client-service", 1, "1/1");
         eventually().until(() -> lastOrder(NODE) > 0 && lastOrder(EMBEDDED) > 0);
@@ -67,8 +67,7 @@ class ChaosTests {
     @AfterAll
     static void cleanUp() {
         if (cluster != null) {
-            cluster.deleteNamespace(NAMESPACE);
-            ControlPlane.uninstall(cluster);
+            ControlPlane.uninstall(cluster, NAMESPACE);
             cluster.close();
         }
     }
@@ -96,7 +95,7 @@ class ChaosTests {
     @DisplayName("K no order is lost and no pod has restarted")
     void noOrderIsLost() {
         assertThat(log(PYTHON).substring(initialLogLengths.getOrDefault(PYTHON, 0)))
-                .doesNotContain("HTTP", "Error", "refused");
+                .doesNotContain("HTTP", "Error", "refused", REJECTED);
         assertThat(log(CLIENT).substring(initialLogLengths.getOrDefault(CLIENT, 0)))
                 .doesNotContain(REJECTED);
         for (Application service : List.of(NODE, EMBEDDED)) {

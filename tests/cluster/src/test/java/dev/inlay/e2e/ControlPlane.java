@@ -40,10 +40,14 @@ final class ControlPlane {
         return Cli.inlay(command.toArray(String[]::new));
     }
 
-    /** Uninstalls the control plane and deletes its namespace. */
-    static void uninstall(Cluster cluster) {
+    /** Uninstalls the control plane, and deletes its namespace and those of a test. */
+    static void uninstall(Cluster cluster, String... namespaces) {
+        // Their pods stop while those of the control plane do.
+        Stream.of(namespaces)
+                .forEach(name -> cluster.client().namespaces().withName(name).delete());
         Cli.inlay("uninstall", "-k", "--all");
         cluster.deleteNamespace(NAMESPACE);
+        Stream.of(namespaces).forEach(cluster::deleteNamespace);
     }
 
     /**

@@ -41,14 +41,18 @@ class InstallationTests {
     @Order(101)
     @DisplayName("A4 init -k supports another namespace, disabled mTLS and high availability")
     void installWithOptions() {
-        assertThat(ControlPlane.install("-n", "mynamespace", "--enable-mtls=false", "--enable-ha=true"))
-                .satisfies(ControlPlane::hasSucceeded);
-        ControlPlane.awaitReady(cluster, "mynamespace", 3);
-        assertThat(Cli.inlay("mtls", "-k").output()).contains("Mutual TLS is disabled in your Kubernetes cluster");
+        Cli.Result uninstalled;
+        try {
+            assertThat(ControlPlane.install("-n", "mynamespace", "--enable-mtls=false", "--enable-ha=true"))
+                    .satisfies(ControlPlane::hasSucceeded);
+            ControlPlane.awaitReady(cluster, "mynamespace", 3);
+            assertThat(Cli.inlay("mtls", "-k").output()).contains("Mutual TLS is disabled in your Kubernetes cluster");
+        } finally {
+            uninstalled = Cli.inlay("uninstall", "-k", "--all", "-n", "mynamespace");
+            cluster.deleteNamespace("mynamespace");
+        }
 
-        assertThat(Cli.inlay("uninstall", "-k", "--all", "-n", "mynamespace")).satisfies(ControlPlane::hasSucceeded);
-
-        cluster.deleteNamespace("mynamespace");
+        assertThat(uninstalled).satisfies(ControlPlane::hasSucceeded);
         assertThat(ControlPlane.installedResources(cluster)).isEmpty();
     }
 

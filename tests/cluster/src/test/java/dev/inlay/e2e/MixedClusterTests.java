@@ -22,39 +22,28 @@ import org.junit.jupiter.api.TestMethodOrder;
 class MixedClusterTests {
 
     private static final String NAMESPACE = "mixed";
-    private static final List<String> WITH_SIDECAR = List.of("with-daprd", "with-sidecar");
-    private static final List<String> ALL = List.of("with-daprd", "with-sidecar", "embedded");
+    private static final String WITH_DAPRD = "with-daprd";
+    private static final List<String> WITH_SIDECAR = List.of(WITH_DAPRD, "with-sidecar");
+    private static final List<String> WITH_INLAY = List.of("with-sidecar", "denied", "embedded");
 
     private static Cluster cluster;
 
     @BeforeAll
     static void startApplications() {
         cluster = ControlPlane.connectToEmptyCluster();
-        TestSettings.daprdImage();
         assertThat(ControlPlane.install()).satisfies(ControlPlane::hasSucceeded);
         TestApplications.createNamespaceWithStore(cluster, NAMESPACE);
-        cluster.apply(
-                NAMESPACE,
-                Cluster.manifest(
-                        "mixed.yaml",
-                        Map.of(
-                                "daprd",
-                                TestSettings.daprdImage(),
-                                "sidecar",
-                                TestSettings.registry() + "/daprd:" + TestSettings.tag())));
-        cluster.apply(
-                NAMESPACE,
-                Cluster.manifest(
-                        "embedded.yaml",
-                        Map.of("image", TestSettings.registry() + "/order-service:" + TestSettings.tag())));
+        cluster.apply(NAMESPACE, Cluster.manifest("mixed.yaml", Map.of()));
+        applyWithSidecar("with-sidecar", "dapr.io/config: restricted");
+        applyWithSidecar("denied", "");
+        cluster.apply(NAMESPACE, TestApplications.manifest("embedded.yaml", Map.of()));
     }
 
     @AfterAll
     static void cleanUp() {
         if (cluster != null) {
-            cluster.deleteNamespace(NAMESPACE);
             cluster.removeFromCluster(Cluster.manifest("dapr-permissions.yaml", Map.of()));
-            ControlPlane.uninstall(cluster);
+            ControlPlane.uninstall(cluster, NAMESPACE);
             cluster.close();
         }
     }
@@ -63,7 +52,7 @@ class MixedClusterTests {
     @Order(1)
     @DisplayName("M1 pods with a sidecar are 2/2, the embedded one is 1/1")
     void podsBecomeReady() {
-        WITH_SIDECAR.forEach(app -> cluster.awaitReady(NAMESPACE, "app", app, 1, "2/2"));
+        List.of("with-sidecar", "denied").forEach(app -> cluster.awaitReady(NAMESPACE, "app", app, 1, "2/2"));
         cluster.awaitReady(NAMESPACE, "app", "embedded", 1, "1/1");
     }
 
@@ -71,14 +60,14 @@ class MixedClusterTests {
     @Order(2)
     @DisplayName("M2 all applications call each other")
     void applicationsCallEachOther() {
-        verifyCallsBetween(ALL);
+        verifyCallsBetween(WITH_INLAY);
     }
 
     @Test
     @Order(3)
     @DisplayName("M3 access control identifies callers by their certificates")
     void accessControl() {
-        assertThat(getOrder("with-daprd")).isEqualTo(403);
+        assertThat(getOrder("denied")).isEqualTo(403);
         assertThat(getOrder("embedded")).isNotEqualTo(403);
     }
 
@@ -86,7 +75,7 @@ class MixedClusterTests {
     @Order(4)
     @DisplayName("M4 connections without a client certificate are rejected")
     void connectionsWithoutACertificate() {
-        for (String app : ALL) {
+        for (String app : WITH_INLAY) {
             assertThat(TlsProbe.requiresClientCertificate(pod(app).getStatus().getPodIP(), 50002))
                     .as(app)
                     .isTrue();
@@ -95,30 +84,52 @@ class MixedClusterTests {
 
     @Test
     @Order(5)
-    @DisplayName("M5 applications with both sidecars call each other with Dapr's control plane")
+    @DisplayName("M5 an application with Dapr's sidecar calls the others, is called by them, and has a certificate")
+    void daprsSidecar() {
+        Pod pod = startWithDaprd();
+
+        verifyCallsBetween(List.of(WITH_DAPRD, "with-sidecar", "embedded"));
+        assertThat(getOrder(WITH_DAPRD)).isEqualTo(403);
+        assertThat(TlsProbe.requiresClientCertificate(pod.getStatus().getPodIP(), 50002))
+                .isTrue();
+    }
+
+    @Test
+    @Order(6)
+    @DisplayName("M6 applications with both sidecars call each other with Dapr's control plane")
     void daprsControlPlane() {
         String registry = TestSettings.of("DAPR_REGISTRY")
                 .orElseGet(() -> TestSettings.skip(
                         "DAPR_REGISTRY",
                         "a registry with Dapr's images sentry, operator and injector, with the tag INLAY_TAG"));
+        startWithDaprd();
         cluster.applyToCluster(Cluster.manifest("dapr-permissions.yaml", Map.of()));
         assertThat(ControlPlane.upgrade(
-                        registry,
+                        TestSettings.registry(),
                         TestSettings.tag(),
-                        "dapr_sentry.image.name=sentry",
-                        "dapr_operator.image.name=operator",
-                        "dapr_sidecar_injector.injectorImage.name=injector",
+                        "dapr_sentry.image.name=" + registry + "/sentry:" + TestSettings.tag(),
+                        "dapr_operator.image.name=" + registry + "/operator:" + TestSettings.tag(),
+                        "dapr_sidecar_injector.injectorImage.name=" + registry + "/injector:" + TestSettings.tag(),
                         "dapr_sidecar_injector.nativeSidecar=false"))
                 .satisfies(ControlPlane::hasSucceeded);
         ControlPlane.awaitReady(cluster, ControlPlane.NAMESPACE, 1);
         cluster.client()
                 .pods()
                 .inNamespace(NAMESPACE)
-                .withLabelIn("app", "with-daprd", "with-sidecar")
+                .withLabelIn("app", WITH_DAPRD, "with-sidecar")
                 .delete();
         WITH_SIDECAR.forEach(app -> cluster.awaitReady(NAMESPACE, "app", app, 1, "2/2"));
 
         verifyCallsBetween(WITH_SIDECAR);
+    }
+
+    private static Pod startWithDaprd() {
+        applyWithSidecar(WITH_DAPRD, "dapr.io/sidecar-image: '" + TestSettings.daprdImage() + "'");
+        return cluster.awaitReady(NAMESPACE, "app", WITH_DAPRD, 1, "2/2").get(0);
+    }
+
+    private static void applyWithSidecar(String app, String annotations) {
+        cluster.apply(NAMESPACE, TestApplications.orderServiceWithSidecar(app, app, annotations));
     }
 
     private static void verifyCallsBetween(List<String> applications) {

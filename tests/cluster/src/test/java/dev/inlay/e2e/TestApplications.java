@@ -1,5 +1,6 @@
 package dev.inlay.e2e;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /** What several tests install in a namespace of their own. */
@@ -17,9 +18,28 @@ final class TestApplications {
 
     /** Installs order-service and client-service. Does not wait for them. */
     static void applyOrderServices(Cluster cluster, String namespace) {
-        cluster.apply(
-                namespace,
-                Cluster.manifest(
-                        "orders.yaml", Map.of("registry", TestSettings.registry(), "tag", TestSettings.tag())));
+        cluster.apply(namespace, manifest("orders.yaml", Map.of()));
+    }
+
+    /**
+     * Returns the manifest of an order-service that is called through a sidecar.
+     *
+     * @param label the value of the label {@code app}, and the name of the container
+     * @param annotations more annotations of the pod, in YAML and separated by commas
+     */
+    static String orderServiceWithSidecar(String appId, String label, String annotations) {
+        return manifest(
+                "order-service-with-sidecar.yaml", Map.of("id", appId, "label", label, "annotations", annotations));
+    }
+
+    /** Returns a manifest that runs images of the samples. */
+    static String manifest(String name, Map<String, String> values) {
+        Map<String, String> all = new HashMap<>(values);
+        all.put("registry", TestSettings.registry());
+        all.put("tag", TestSettings.tag());
+        all.put("pullPolicy", TestSettings.pullPolicy());
+        // The pods live for minutes, in which the optimizing compiler costs more than it saves.
+        all.put("jvm", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        return Cluster.manifest(name, all);
     }
 }

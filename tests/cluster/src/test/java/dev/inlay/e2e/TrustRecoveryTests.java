@@ -43,8 +43,13 @@ class TrustRecoveryTests {
     private static final String ROOT_CERTIFICATES = "ca.crt";
     private static final Duration API_SERVER_OUTAGE = Duration.ofMinutes(1);
 
-    /** Certificates are valid for longer than the outage of the API server, and a rotation takes only minutes. */
-    private static final String CERTIFICATE_VALUES = "global.mtls.workloadCertTTL=3m,global.mtls.allowedClockSkew=10s";
+    /** A rotation takes two lifetimes of a certificate. In each, sentry and an application must have time to start. */
+    private static final String LIFETIME_FOR_ROTATION = "global.mtls.workloadCertTTL=90s";
+
+    /** A certificate that is due for renewal when the outage of the API server begins is still valid after it. */
+    private static final String LIFETIME_FOR_OUTAGE = "global.mtls.workloadCertTTL=3m";
+
+    private static final String CLOCK_SKEW = "global.mtls.allowedClockSkew=10s";
 
     private static final List<String> ADDED_APPLICATIONS = new ArrayList<>();
     private static Cluster cluster;
@@ -54,7 +59,8 @@ class TrustRecoveryTests {
     @BeforeAll
     static void startApplications() {
         cluster = ControlPlane.connectToEmptyCluster();
-        assertThat(ControlPlane.install("--set", CERTIFICATE_VALUES)).satisfies(ControlPlane::hasSucceeded);
+        assertThat(ControlPlane.install("--set", LIFETIME_FOR_ROTATION + "," + CLOCK_SKEW))
+                .satisfies(ControlPlane::hasSucceeded);
         TestApplications.createNamespaceWithStore(cluster, NAMESPACE);
         TestApplications.applyOrderServices(cluster, NAMESPACE);
         cluster.awaitReady(NAMESPACE, "app", "order-service", 1, "1/1");
@@ -67,78 +73,19 @@ class TrustRecoveryTests {
     @AfterAll
     static void cleanUp() {
         if (cluster != null) {
-            cluster.deleteNamespace(NAMESPACE);
-            ControlPlane.uninstall(cluster);
+            ControlPlane.uninstall(cluster, NAMESPACE);
             cluster.close();
         }
     }
 
-    @ParameterizedTest(name = "T the ConfigMap with the root certificates is restored after it was {0}")
-    @ValueSource(strings = {"edited", "emptied", "deleted"})
+    @Test
     @Order(1)
-    void restoresTheConfigMap(String change) {
-        var bundle = cluster.client().configMaps().inNamespace(SYSTEM).withName(TRUST_BUNDLE);
-        switch (change) {
-            case "edited" ->
-                bundle.edit(map -> new ConfigMapBuilder(map)
-                        .addToData(ROOT_CERTIFICATES, "changed")
-                        .build());
-            case "emptied" ->
-                bundle.edit(map -> new ConfigMapBuilder(map).withData(Map.of()).build());
-            default -> bundle.delete();
-        }
-
-        eventually().until(() -> rootCertificate.equals(publishedCertificates()));
-
-        assertThat(secretValue(ROOT_CERTIFICATES)).isEqualTo(rootCertificate);
-        addApplication("after-" + change);
-    }
-
-    @ParameterizedTest(name = "T a new leader is elected within 20 s if a missing pod holds the Lease {0}")
-    @ValueSource(strings = {"operator.dapr.io", "sentry.inlay.dev"})
-    @Order(2)
-    void electsANewLeader(String name) {
-        cluster.client().leases().inNamespace(SYSTEM).withName(name).edit(lease -> new LeaseBuilder(lease)
-                .editSpec()
-                .withHolderIdentity("pod-that-does-not-exist")
-                .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
-                .endSpec()
-                .build());
-
-        withinTwentySeconds().until(() -> hasLeader(name, Instant.EPOCH));
-
-        addApplication("after-" + name.replace('.', '-'));
-    }
-
-    @Test
-    @Order(3)
-    @DisplayName("T after an outage of the API server, leaders are elected within 20 s and applications can be added")
-    void recoversFromAnOutageOfTheApiServer() throws Exception {
-        String pause = command("API_SERVER_PAUSE");
-        String resume = command("API_SERVER_RESUME");
-        run(pause);
-        try {
-            Thread.sleep(API_SERVER_OUTAGE.toMillis());
-        } finally {
-            run(resume);
-        }
-        Instant resumed = Instant.now();
-
-        withinTwentySeconds()
-                .until(() -> hasLeader("operator.dapr.io", resumed) && hasLeader("sentry.inlay.dev", resumed));
-
-        assertThat(secretValue(ROOT_CERTIFICATES)).isEqualTo(rootCertificate);
-        addApplication("after-the-outage");
-    }
-
-    @Test
-    @Order(4)
     @DisplayName("T a rotation of the root certificate completes although sentry is killed at each step")
     void completesARotation() {
         Map<String, String> published = publishedData();
         assertThat(Cli.inlay("mtls", "renew-certificate", "-k")).satisfies(ControlPlane::hasSucceeded);
         for (String phase : List.of("distribute", "sign", "idle")) {
-            ConditionFactory step = eventually().atMost(Duration.ofMinutes(8)).pollInterval(Duration.ofMillis(200));
+            ConditionFactory step = eventually().pollInterval(Duration.ofMillis(200));
             step.until(() -> rotationPhase().equals(phase));
             Pod killed = cluster.pods(SYSTEM, "app", "dapr-sentry").get(0);
             cluster.client().resource(killed).withGracePeriod(0).delete();
@@ -159,8 +106,81 @@ class TrustRecoveryTests {
         assertThat(secretValue(ROOT_CERTIFICATES)).isNotEqualTo(rootCertificate).containsOnlyOnce("BEGIN CERTIFICATE");
     }
 
+    /** The applications renew their certificates during the next steps, and so before the outage of the API server. */
+    @Test
+    @Order(2)
+    @DisplayName("T the new root certificate is kept when sentry is restarted with another lifetime of certificates")
+    void keepsTheNewRoot() {
+        rootCertificate = secretValue(ROOT_CERTIFICATES);
+
+        assertThat(ControlPlane.upgrade(TestSettings.registry(), TestSettings.tag(), LIFETIME_FOR_OUTAGE, CLOCK_SKEW))
+                .satisfies(ControlPlane::hasSucceeded);
+        cluster.client().resource(cluster.pod(SYSTEM, "dapr-sentry")).delete();
+        cluster.awaitReady(SYSTEM, "app", "dapr-sentry", 1, "1/1");
+
+        assertThat(secretValue(ROOT_CERTIFICATES)).isEqualTo(rootCertificate);
+    }
+
+    @ParameterizedTest(name = "T the ConfigMap with the root certificates is restored after it was {0}")
+    @ValueSource(strings = {"edited", "emptied", "deleted"})
+    @Order(3)
+    void restoresTheConfigMap(String change) {
+        var bundle = cluster.client().configMaps().inNamespace(SYSTEM).withName(TRUST_BUNDLE);
+        switch (change) {
+            case "edited" ->
+                bundle.edit(map -> new ConfigMapBuilder(map)
+                        .addToData(ROOT_CERTIFICATES, "changed")
+                        .build());
+            case "emptied" ->
+                bundle.edit(map -> new ConfigMapBuilder(map).withData(Map.of()).build());
+            default -> bundle.delete();
+        }
+
+        eventually().until(() -> rootCertificate.equals(publishedCertificates()));
+
+        assertThat(secretValue(ROOT_CERTIFICATES)).isEqualTo(rootCertificate);
+        addApplication("after-" + change);
+    }
+
+    @ParameterizedTest(name = "T a new leader is elected within 20 s if a missing pod holds the Lease {0}")
+    @ValueSource(strings = {"operator.dapr.io", "sentry.inlay.dev"})
+    @Order(4)
+    void electsANewLeader(String name) {
+        cluster.client().leases().inNamespace(SYSTEM).withName(name).edit(lease -> new LeaseBuilder(lease)
+                .editSpec()
+                .withHolderIdentity("pod-that-does-not-exist")
+                .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
+                .endSpec()
+                .build());
+
+        withinTwentySeconds().until(() -> hasLeader(name, Instant.EPOCH));
+
+        addApplication("after-" + name.replace('.', '-'));
+    }
+
     @Test
     @Order(5)
+    @DisplayName("T after an outage of the API server, leaders are elected within 20 s and applications can be added")
+    void recoversFromAnOutageOfTheApiServer() throws Exception {
+        String pause = command("API_SERVER_PAUSE");
+        String resume = command("API_SERVER_RESUME");
+        run(pause);
+        try {
+            Thread.sleep(API_SERVER_OUTAGE.toMillis());
+        } finally {
+            run(resume);
+        }
+        Instant resumed = Instant.now();
+
+        withinTwentySeconds()
+                .until(() -> hasLeader("operator.dapr.io", resumed) && hasLeader("sentry.inlay.dev", resumed));
+
+        assertThat(secretValue(ROOT_CERTIFICATES)).isEqualTo(rootCertificate);
+        addApplication("after-the-outage");
+    }
+
+    @Test
+    @Order(6)
     @DisplayName("T no handshake has failed, no order was rejected and no pod has restarted")
     void applicationsWereNotAffected() {
         List<String> applications = new ArrayList<>(List.of("order-service", "client-service"));
@@ -168,8 +188,7 @@ class TrustRecoveryTests {
         List<String> failures = applications.stream()
                 .flatMap(application -> log(application)
                         .lines()
-                        .filter(line ->
-                                line.contains("for a reason of certificates") || line.contains("was not accepted"))
+                        .filter(line -> line.contains("TLS connection failed") || line.contains("was not accepted"))
                         .map(line -> application + ": " + line))
                 .toList();
         assertThat(failures).isEmpty();
@@ -188,11 +207,7 @@ class TrustRecoveryTests {
      */
     private static void addApplication(String name) {
         ADDED_APPLICATIONS.add(name);
-        cluster.apply(
-                NAMESPACE,
-                Cluster.manifest(
-                        "additional-client.yaml",
-                        Map.of("name", name, "registry", TestSettings.registry(), "tag", TestSettings.tag())));
+        cluster.apply(NAMESPACE, TestApplications.manifest("additional-client.yaml", Map.of("name", name)));
         cluster.awaitReady(NAMESPACE, "app", name, 1, "1/1");
         eventually()
                 .until(() -> cluster.client()

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Runs Dapr's sample hello-kubernetes, tests failures and settings of the sidecar, and uninstalls the control plane.
+ * Runs the {@link Samples}, tests failures and settings of the sidecar, and uninstalls the control plane.
  * Each step requires the previous ones.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -43,8 +43,9 @@ class WalkthroughTests {
     }
 
     @AfterAll
-    static void disconnect() {
+    static void cleanUp() {
         if (cluster != null) {
+            ControlPlane.uninstall(cluster, LAB);
             cluster.close();
         }
     }
@@ -75,8 +76,8 @@ class WalkthroughTests {
     @Order(230)
     @DisplayName("B3 the applications can be deployed, B4 their pods are ready and contain the sidecar")
     void applications() {
-        cluster.apply(LAB, Samples.manifest("node.yaml"));
-        cluster.apply(LAB, Samples.manifest("python.yaml"));
+        cluster.apply(LAB, Samples.receiver());
+        cluster.apply(LAB, Samples.sender());
 
         Pod node = cluster.awaitReady(LAB, "app", "node", 1, "2/2").get(0);
         Pod python = cluster.awaitReady(LAB, "app", "python", 1, "2/2").get(0);
@@ -170,7 +171,7 @@ class WalkthroughTests {
         assertThat(Http.get(cluster, node, 3000, "/ports").body()).contains("3500", "50001");
         eventually().untilAsserted(() -> assertThat(cluster.log(node, "node"))
                 .contains(
-                        "Node App listening on port 3000!",
+                        Samples.receiverStarted(),
                         "Got a new order! Order ID: ",
                         "Successfully persisted state for Order ID: "));
     }
@@ -229,6 +230,7 @@ class WalkthroughTests {
         eventually().until(() -> cluster.pods(LAB, "app", "redis").isEmpty());
 
         eventually().untilAsserted(() -> assertThat(cluster.log(node, "node")).contains("Failed to persist state."));
+        assertThat(saveThroughSidecar()).isEqualTo(500);
         assertThat(Cluster.readiness(pod("node"))).isEqualTo("2/2");
 
         cluster.scale(LAB, "nodeapp", 2);
@@ -254,6 +256,7 @@ class WalkthroughTests {
         eventually()
                 .untilAsserted(() -> assertThat(cluster.log(pod("node"), "node").substring(logLength))
                         .contains("Successfully persisted state"));
+        eventually().untilAsserted(() -> assertThat(saveThroughSidecar()).isEqualTo(204));
     }
 
     @Test
@@ -361,7 +364,9 @@ class WalkthroughTests {
     @Order(580)
     @DisplayName("E8 an annotation sets the image of the sidecar, and the chart sets its pull policy")
     void image() {
-        String image = TestSettings.registry() + "/daprd:" + TestSettings.tag();
+        // Both differ from the defaults.
+        String image = TestSettings.registry() + "/daprd:" + TestSettings.nextTag();
+        String policy = TestSettings.pullPolicy().equals("Never") ? "IfNotPresent" : "Never";
         cluster.annotate(LAB, "nodeapp", Map.of("dapr.io/sidecar-image", image));
         assertThat(Sidecars.of(cluster.awaitReady(LAB, "app", "node", 1, "2/2").get(0))
                         .getImage())
@@ -370,14 +375,14 @@ class WalkthroughTests {
         assertThat(ControlPlane.upgrade(
                         TestSettings.registry(),
                         TestSettings.tag(),
-                        "dapr_sidecar_injector.sidecarImagePullPolicy=Never"))
+                        "dapr_sidecar_injector.sidecarImagePullPolicy=" + policy))
                 .satisfies(ControlPlane::hasSucceeded);
         cluster.awaitReady(SYSTEM, "app", "dapr-sidecar-injector", 1, "1/1");
         // For some seconds the API server still calls the previous injector.
         eventually().untilAsserted(() -> {
             cluster.client().pods().inNamespace(LAB).withLabel("app", "python").delete();
             Pod python = cluster.awaitReady(LAB, "app", "python", 1, "2/2").get(0);
-            assertThat(Sidecars.of(python).getImagePullPolicy()).isEqualTo("Never");
+            assertThat(Sidecars.of(python).getImagePullPolicy()).isEqualTo(policy);
             assertThat(Sidecars.of(python).getImage()).endsWith(":" + TestSettings.tag());
         });
     }
@@ -399,8 +404,11 @@ class WalkthroughTests {
 
         cluster.client().pods().inNamespace(LAB).withLabel("app", "node").delete();
         cluster.awaitReady(LAB, "app", "node", 1, "1/1");
-        cluster.deleteNamespace(LAB);
-        cluster.deleteNamespace(SYSTEM);
+    }
+
+    private static int saveThroughSidecar() {
+        return Http.post(cluster, pod("node"), 3500, "/v1.0/state/statestore", "[{\"key\":\"probe\",\"value\":1}]")
+                .statusCode();
     }
 
     private static Pod pod(String app) {

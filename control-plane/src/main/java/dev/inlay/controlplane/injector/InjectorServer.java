@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.injector;
 
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.LifecyclePhases;
 import dev.inlay.controlplane.process.Readiness;
 import dev.inlay.controlplane.process.ServerStart;
@@ -92,7 +93,9 @@ final class InjectorServer implements SmartLifecycle {
         try {
             return requesters.withUids(cluster.uids(requesters));
         } catch (KubernetesClientException e) {
-            LOG.warn("Cannot list the service accounts, so requesters are only matched by name: {}", e.getMessage());
+            LOG.warn(
+                    "Cannot list the service accounts, so requesters are only matched by name: {}",
+                    KubernetesClients.reason(e));
             return requesters;
         }
     }

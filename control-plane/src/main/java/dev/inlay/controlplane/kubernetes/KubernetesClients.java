@@ -2,6 +2,7 @@ package dev.inlay.controlplane.kubernetes;
 
 import dev.inlay.controlplane.process.EnvironmentVariables;
 import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.identity.Pem;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.process.user.ContainerUser;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,6 +88,14 @@ public final class KubernetesClients {
                 .withConfig(config)
                 .withKubernetesSerialization(LenientSerialization.serialization())
                 .build();
+    }
+
+    /** Why a request has failed. After a timeout, the exception of the client has no message. */
+    public static String reason(KubernetesClientException failure) {
+        String message = failure.getMessage();
+        return message != null
+                ? message
+                : "the API server does not answer (" + ErrorMessages.of(ErrorMessages.rootCause(failure)) + ")";
     }
 
     private static TrustManager[] trustManagers(Config config, String serverName)

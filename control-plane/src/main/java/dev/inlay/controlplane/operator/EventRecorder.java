@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.operator;
 
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
@@ -42,7 +43,7 @@ final class EventRecorder {
                         "Cannot record an event for {} '{}': {}",
                         object.getKind(),
                         object.getMetadata().getName(),
-                        e.getMessage());
+                        KubernetesClients.reason(e));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.operator;
 
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.Readiness;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -101,7 +102,7 @@ final class ResourceCache {
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                LOG.warn("Cannot list {}, trying again: {}", kind.plural(), e.getMessage());
+                LOG.warn("Cannot list {}, trying again: {}", kind.plural(), KubernetesClients.reason(e));
             }
             return false;
         }

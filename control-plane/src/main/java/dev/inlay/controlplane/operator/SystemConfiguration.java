@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.operator;
 
 import dev.inlay.controlplane.flag.Role;
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.StartupException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,7 +33,9 @@ record SystemConfiguration(String sentryAddress, String trustDomain) {
                     .get();
         } catch (KubernetesClientException e) {
             throw new StartupException(
-                    Role.OPERATOR.scope(), "unable to load " + what + " from Kubernetes: " + e.getMessage(), e);
+                    Role.OPERATOR.scope(),
+                    "unable to load " + what + " from Kubernetes: " + KubernetesClients.reason(e),
+                    e);
         }
         if (configuration == null) {
             throw new StartupException(

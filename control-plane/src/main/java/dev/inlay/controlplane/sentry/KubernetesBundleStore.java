@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.sentry;
 
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.kubernetes.TrustBundleConfigMap;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.controlplane.sentry.StoredBundle.Part;
@@ -81,7 +82,7 @@ final class KubernetesBundleStore implements BundleStore {
         } catch (KubernetesClientException e) {
             throw new StartupException(
                     SentryLogScopes.CA,
-                    "failed to get trust bundle secret " + namespace + "/" + NAME + ": " + e.getMessage(),
+                    "failed to get trust bundle secret " + namespace + "/" + NAME + ": " + KubernetesClients.reason(e),
                     e);
         }
         if (secret != null) {
@@ -142,7 +143,9 @@ final class KubernetesBundleStore implements BundleStore {
                             + " kubectl create secret generic " + NAME + " -n " + namespace + ")"
                     : "";
             throw new StartupException(
-                    SentryLogScopes.CA, "failed to store CA bundle in secret: " + e.getMessage() + solution, e);
+                    SentryLogScopes.CA,
+                    "failed to store CA bundle in secret: " + KubernetesClients.reason(e) + solution,
+                    e);
         }
     }
 
@@ -176,7 +179,7 @@ final class KubernetesBundleStore implements BundleStore {
             publishFailure = "";
             LOG.info("Published the trust anchors in the configmap {}/{}", namespace, NAME);
         } catch (KubernetesClientException e) {
-            String reason = String.valueOf(e.getMessage());
+            String reason = KubernetesClients.reason(e);
             if (!reason.equals(publishFailure)) {
                 publishFailure = reason;
                 LOG.warn(
@@ -252,7 +255,7 @@ final class KubernetesBundleStore implements BundleStore {
             LOG.warn(
                     "Cannot create an event for {}: {} (expected: permission to create events)",
                     reason,
-                    e.getMessage());
+                    KubernetesClients.reason(e));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.controlplane.sentry;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.identity.SpiffeId;
 import dev.inlay.protocol.sentry.v1.SignCertificateRequest;
@@ -85,8 +86,8 @@ final class KubernetesValidator implements RequestValidator {
                             .endSpec()
                             .build());
         } catch (KubernetesClientException e) {
-            LOG.error("Cannot review a token with Kubernetes: {}", e.getMessage());
-            throw new RejectedException("failed to review token: " + e.getMessage(), isTransient(e));
+            LOG.error("Cannot review a token with Kubernetes: {}", KubernetesClients.reason(e));
+            throw new RejectedException("failed to review token: " + KubernetesClients.reason(e), isTransient(e));
         }
         String error =
                 review.getStatus() == null ? "no answer" : review.getStatus().getError();
@@ -143,7 +144,8 @@ final class KubernetesValidator implements RequestValidator {
             }
             LOG.error("failed to get pod {}/{} for requested identity: it does not exist", namespace, name);
         } catch (KubernetesClientException e) {
-            LOG.error("failed to get pod {}/{} for requested identity: {}", namespace, name, e.getMessage());
+            LOG.error(
+                    "failed to get pod {}/{} for requested identity: {}", namespace, name, KubernetesClients.reason(e));
             throw new RejectedException("failed to get pod of identity", isTransient(e));
         }
         throw new RejectedException("failed to get pod of identity");

@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.sentry;
 
 import dev.inlay.controlplane.kubernetes.DaprResources;
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.controlplane.process.StartupException;
 import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.yaml.YamlLimits;
@@ -69,7 +70,7 @@ record SentrySettings(Duration workloadTtl, Duration clockSkew, List<ValidatorSe
                     .withName(name)
                     .get();
         } catch (KubernetesClientException e) {
-            throw notFound(name, String.valueOf(e.getMessage()), e);
+            throw notFound(name, KubernetesClients.reason(e), e);
         }
     }
 

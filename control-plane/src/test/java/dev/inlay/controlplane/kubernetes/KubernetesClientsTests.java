@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,14 @@ class KubernetesClientsTests {
     @AfterEach
     void stop() {
         server.stop(0);
+    }
+
+    @Test
+    void aFailureWithoutAMessageHasAReason() {
+        assertThat(KubernetesClients.reason(new KubernetesClientException(null, new TimeoutException())))
+                .isEqualTo("the API server does not answer (TimeoutException)");
+        assertThat(KubernetesClients.reason(new KubernetesClientException("forbidden")))
+                .isEqualTo("forbidden");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.inlay.component.ResourceKind;
 import dev.inlay.controlplane.dashboard.instance.Instance;
 import dev.inlay.controlplane.dashboard.manifest.AppManifests;
 import dev.inlay.controlplane.kubernetes.DaprResources;
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -98,7 +99,8 @@ final class ClusterManifests {
                             Serialization.asJson(object).getBytes(StandardCharsets.UTF_8)));
                 }
             } catch (KubernetesClientException e) {
-                problem = "The " + kind.plural() + " of " + namespace + " cannot be read: " + e.getMessage();
+                problem =
+                        "The " + kind.plural() + " of " + namespace + " cannot be read: " + KubernetesClients.reason(e);
             }
         }
         return new Namespace(manifests, problem, time.nanoTime());

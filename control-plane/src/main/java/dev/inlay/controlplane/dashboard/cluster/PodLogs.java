@@ -4,6 +4,7 @@ import dev.inlay.controlplane.dashboard.instance.Instance;
 import dev.inlay.controlplane.dashboard.log.LineParser;
 import dev.inlay.controlplane.dashboard.log.LogLine;
 import dev.inlay.controlplane.dashboard.log.LogQuery;
+import dev.inlay.controlplane.kubernetes.KubernetesClients;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.DateTimeException;
@@ -103,7 +104,7 @@ final class PodLogs {
                     .getLog();
             return parse(instance.appId(), log);
         } catch (KubernetesClientException e) {
-            String reason = "The log of " + instance.name() + " cannot be read: " + e.getMessage();
+            String reason = "The log of " + instance.name() + " cannot be read: " + KubernetesClients.reason(e);
             return List.of(new LogLine(0, time.now(), instance.appId(), "WARN", reason, null, null));
         }
     }

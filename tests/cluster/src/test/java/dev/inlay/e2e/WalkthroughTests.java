@@ -181,7 +181,14 @@ class WalkthroughTests {
     @DisplayName("C3 an order can be stored and read")
     void roundTrip() {
         cluster.scale(LAB, "pythonapp", 0);
-        eventually().until(() -> cluster.pods(LAB, "app", "python").isEmpty());
+        // A pod that is being deleted still sends orders.
+        eventually().until(() -> cluster.client()
+                .pods()
+                .inNamespace(LAB)
+                .withLabel("app", "python")
+                .list()
+                .getItems()
+                .isEmpty());
         Pod node = pod("node");
 
         eventually().untilAsserted(() -> {
@@ -220,6 +227,8 @@ class WalkthroughTests {
     @Order(410)
     @DisplayName("D1 without Redis, orders fail, the pod stays ready, and a new replica logs why it is not ready")
     void redisStopped() {
+        // The sender has just started, and client-service sends nothing until it has read the last order.
+        awaitNextOrder();
         Pod node = pod("node");
         cluster.client()
                 .apps()
@@ -252,10 +261,7 @@ class WalkthroughTests {
         cluster.awaitReady(LAB, "app", "node", 2, "2/2");
         cluster.scale(LAB, "nodeapp", 1);
         cluster.awaitReady(LAB, "app", "node", 1, "2/2");
-        int logLength = cluster.log(pod("node"), "node").length();
-        eventually()
-                .untilAsserted(() -> assertThat(cluster.log(pod("node"), "node").substring(logLength))
-                        .contains("Successfully persisted state"));
+        awaitNextOrder();
         eventually().untilAsserted(() -> assertThat(saveThroughSidecar()).isEqualTo(204));
     }
 
@@ -404,6 +410,13 @@ class WalkthroughTests {
 
         cluster.client().pods().inNamespace(LAB).withLabel("app", "node").delete();
         cluster.awaitReady(LAB, "app", "node", 1, "1/1");
+    }
+
+    private static void awaitNextOrder() {
+        int logLength = cluster.log(pod("node"), "node").length();
+        eventually()
+                .untilAsserted(() -> assertThat(cluster.log(pod("node"), "node").substring(logLength))
+                        .contains("Successfully persisted state"));
     }
 
     private static int saveThroughSidecar() {

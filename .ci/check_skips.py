@@ -6,9 +6,13 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 
-def results(folder):
+def reports(folder):
+    return sorted(Path(folder).glob("**/surefire-reports/TEST-*.xml"))
+
+
+def results(files):
     """Yields the outcome of each test and its description."""
-    for report in sorted(Path(folder).glob("**/surefire-reports/TEST-*.xml")):
+    for report in files:
         suite = ElementTree.parse(report).getroot()
         # An assumption in @BeforeAll leaves a report without any test, and without its message.
         if suite.find("testcase") is None:
@@ -25,14 +29,20 @@ def results(folder):
                 yield "passed", name
 
 
-def main(folder):
+def checked_results(files):
+    """As results, but a test fails if it is skipped without a reason in allowed-skips.txt."""
     lines = Path(__file__).with_name("allowed-skips.txt").read_text().splitlines()
     allowed = [re.compile(line) for line in lines if line and not line.startswith("#")]
-    counts = {"passed": 0, "failed": 0, "skipped": 0}
-    for outcome, test in results(folder):
+    for outcome, test in results(files):
         if outcome == "skipped" and not any(pattern.search(test) for pattern in allowed):
             print(f"Skipped, but not in .ci/allowed-skips.txt: {test}")
             outcome = "failed"
+        yield outcome, test
+
+
+def main(folder):
+    counts = {"passed": 0, "failed": 0, "skipped": 0}
+    for outcome, _ in checked_results(reports(folder)):
         counts[outcome] += 1
     print(", ".join(f"{count} {outcome}" for outcome, count in counts.items()))
     return 0 if counts["passed"] and not counts["failed"] else 1

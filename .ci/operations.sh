@@ -4,8 +4,7 @@
 # Gives the images a second tag to upgrade to, and exports the commands that pause and resume the API server.
 prepare_operations() {
   local images image tag
-  images=$("${beside_docker[@]}" docker buildx bake --progress quiet --print control-plane daprd |
-    python3 -c 'import json, sys; print(*(target["tags"][0] for target in json.load(sys.stdin)["target"].values()))')
+  images=$("${beside_docker[@]}" .ci/image_names.sh control-plane daprd)
   tag=${images##*:}
   export INLAY_NEXT_TAG=$tag-next
 
@@ -25,19 +24,9 @@ prepare_operations() {
       docker tag "$image" "$image-next"
       quietly images/load.sh "$image-next"
     done
-    kill="docker exec ${node##*/} kill"
+    # The shell's own kill, because the node may have no such program.
+    kill="docker exec ${node##*/} sh -c 'kill \$0 \$1'"
     server=$(docker exec "${node##*/}" pidof kube-apiserver)
   fi
   export API_SERVER_PAUSE="$kill -STOP $server" API_SERVER_RESUME="$kill -CONT $server"
-}
-
-# Empties the volumes whose claims are gone, and offers them again. Unlike kind, the cluster of .ci/run has no provisioner.
-release_volumes() {
-  [ -d "$work/cluster" ] || return 0
-  local volumes volume
-  volumes=$("${beside_cluster[@]}" kubectl get persistentvolumes -o jsonpath='{.items[?(@.status.phase=="Released")].metadata.name}')
-  for volume in $volumes; do
-    find "$work/cluster/volumes/${volume#volume-}" -mindepth 1 -delete
-    quietly "${beside_cluster[@]}" kubectl patch persistentvolume "$volume" -p '{"spec": {"claimRef": null}}'
-  done
 }

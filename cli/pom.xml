@@ -86,7 +86,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- Sources of the runtime that need only the JDK and SnakeYAML; see decision 0001. build.sh and .ci/suites.ini name them, too. -->
+        <!-- Sources of the runtime that need only the JDK and SnakeYAML; see decision 0001. build.sh names them, too. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>

@@ -1,0 +1,111 @@
+# Runs every step of .ci/run in full, whatever .ci/passed says, so that anyone can check those records.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  debian:
+    name: ${{ matrix.steps }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # The steps install Debian's packages. Tests wait for the end of killed processes, which an init process has to reap.
+    container:
+      image: node:22-bookworm
+      options: --init --shm-size 1g
+    strategy:
+      fail-fast: false
+      matrix:
+        steps:
+          - verify
+          - lint site
+          - programs slow
+          - programs integration
+          - programs smoke gradle browser
+          - programs boot4
+    env:
+      LANG: C.UTF-8
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # Tests build the earlier releases.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Prepare the container
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends python3-venv python3-pip procps iproute2
+          git config --system --add safe.directory '*'
+      - name: Run the steps
+        # Java takes the home folder from the user's account, and the scripts must agree with it.
+        run: HOME=/root BOOT4_JAVA=$JAVA_HOME_25_X64/bin/java .ci/run ${{ matrix.steps }}
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: reports of ${{ matrix.steps }}
+          path: '**/target/surefire-reports'
+
+  docker:
+    name: ${{ matrix.steps }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - steps: programs images compose
+          - steps: programs images kubernetes
+            cluster: true
+          - steps: programs images operations
+            cluster: true
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Start a cluster with kind
+        if: matrix.cluster
+        run: |
+          export KUBECONFIG=$RUNNER_TEMP/kubeconfig
+          echo "KUBECONFIG=$KUBECONFIG" >>"$GITHUB_ENV"
+          kind create cluster --config .ci/kind.yaml --wait 5m
+          # The tests connect to pods and Services, in kind's default subnets.
+          node=$(docker inspect --format '{{.NetworkSettings.Networks.kind.IPAddress}}' kind-control-plane)
+          sudo ip route add 10.244.0.0/16 via "$node"
+          sudo ip route add 10.96.0.0/16 via "$node"
+      - name: Run the steps
+        run: .ci/run ${{ matrix.steps }}
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: reports of ${{ matrix.steps }}
+          path: '**/target/surefire-reports'

@@ -56,7 +56,7 @@ final class JobChangeOrder {
         List<String> topics = isForAny ? List.of() : List.of(topic, JobOutbox.ANY_JOB);
         Mono<Boolean> lookup = (isTableKnown ? Mono.just(true) : table.exists())
                 .flatMap(exists -> exists ? table.hasTopic(JobChanges.DESTINATION, topics) : Mono.just(false));
-        return detached(statements.run(topic.length(), lookup))
+        return SideCalls.detached(() -> statements.run(topic.length(), lookup))
                 .timeout(holdsConnection ? OutboxRelay.MAX_LOOKUP : MAX_WAIT, time.scheduler())
                 .onErrorResume(unknown -> Mono.just(
                         recentTopics.has(isForAny ? SOME_JOB : topic) || recentTopics.has(JobOutbox.ANY_JOB)));
@@ -65,7 +65,7 @@ final class JobChangeOrder {
     /** A caller that holds a connection does not wait for long, because the insert may need that very connection. */
     Mono<Void> append(PublishRequest change, boolean holdsConnection) {
         remember(change);
-        Mono<Void> insert = detached(statements
+        Mono<Void> insert = SideCalls.detached(() -> statements
                 .run(change.data().length, table.addAndCommit(change, time.now()))
                 .doOnSuccess(done -> wakeRelay.run())
                 .doOnError(error -> LOG.error(
@@ -73,10 +73,5 @@ final class JobChangeOrder {
                         table.name(),
                         ErrorMessages.of(error))));
         return holdsConnection ? insert.timeout(MAX_WAIT, Mono.empty(), time.scheduler()) : insert;
-    }
-
-    /** Outside the caller's reactive transaction, and never cancelled, because that would interrupt a driver. */
-    private static <T> Mono<T> detached(Mono<T> statement) {
-        return Mono.fromFuture(statement::toFuture, true);
     }
 }

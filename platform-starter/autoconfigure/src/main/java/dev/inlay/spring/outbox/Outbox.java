@@ -10,7 +10,6 @@ import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishOptions;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.pubsub.RawPublishClient;
-import dev.inlay.time.BlockingCalls;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.time.Duration;
@@ -119,15 +118,11 @@ public final class Outbox implements DatabaseService {
                         .switchIfEmpty(Mono.defer(() -> offerWithoutTransaction(topic, change)));
             }
 
-            /** A JDBC transaction belongs to its thread. */
             @Override
             public <T> Flux<T> keepTransaction(Flux<T> read) {
                 return Flux.deferContextual(
                         context -> ThreadTransaction.isWritable() && !Schedulers.isInNonBlockingThread()
-                                ? Mono.justOrEmpty(BlockingCalls.await(
-                                                read.collectList().contextWrite(context),
-                                                "a read of jobs in a JDBC transaction",
-                                                "R2DBC"))
+                                ? SideCalls.onCallerThread(read.collectList().contextWrite(context), "a read of jobs")
                                         .flatMapIterable(all -> all)
                                 : read);
             }
@@ -148,8 +143,7 @@ public final class Outbox implements DatabaseService {
             public Mono<Boolean> offer(Supplier<PublishRequest> event, Mono<Void> check) {
                 return ofTransaction()
                         .flatMap(relay -> (relay.database() instanceof JdbcDatabase
-                                        ? Mono.fromRunnable(() -> BlockingCalls.await(
-                                                check, "a start of a workflow in a JDBC transaction", "R2DBC"))
+                                        ? SideCalls.onCallerThread(check, "a start of a workflow")
                                         : check)
                                 .then(Mono.defer(() -> relay.store(event.get())))
                                 .thenReturn(true))

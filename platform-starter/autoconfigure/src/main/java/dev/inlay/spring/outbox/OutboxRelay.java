@@ -7,7 +7,6 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
-import dev.inlay.time.BlockingCalls;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.time.Duration;
@@ -106,13 +105,10 @@ final class OutboxRelay {
             return Mono.just(!isTableMissing());
         }
         // Detached from the caller, whose reactive transaction a failed statement would end.
-        Mono<Boolean> check = Mono.fromFuture(() -> checkTable().toFuture(), true)
+        Mono<Boolean> check = SideCalls.detached(this::checkTable)
                 .thenReturn(true)
                 .onErrorResume(error -> Mono.just(!(error instanceof MissingTableException)));
-        return database instanceof JdbcDatabase
-                ? Mono.fromCallable(
-                        () -> BlockingCalls.await(check, "a change of a job in a JDBC transaction", "R2DBC"))
-                : check;
+        return database instanceof JdbcDatabase ? SideCalls.onCallerThread(check, "a change of a job") : check;
     }
 
     /**
@@ -175,10 +171,8 @@ final class OutboxRelay {
         if (state != TableState.READY) {
             return Mono.just(false);
         }
-        // Detached from the caller, whose reactive transaction has rows that are not committed. Never cancelled,
-        // because that would interrupt a driver, or race with the pool for a connection.
-        return Mono.fromFuture(
-                        () -> lookups.run(key.length(), table.has(pubsub, key)).toFuture(), true)
+        // Detached from the caller, whose reactive transaction has rows that are not committed.
+        return SideCalls.detached(() -> lookups.run(key.length(), table.has(pubsub, key)))
                 .timeout(MAX_LOOKUP, time.scheduler())
                 .onErrorResume(unknown -> Mono.just(recentWorkflows.has(key)));
     }

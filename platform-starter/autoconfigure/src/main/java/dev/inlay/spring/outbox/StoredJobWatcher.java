@@ -51,8 +51,7 @@ final class StoredJobWatcher implements DatabaseService {
         return Mono.fromRunnable(() -> timer.update(Flux.interval(Duration.ZERO, interval, time.scheduler())
                 .takeWhile(tick -> !hasOutbox.getAsBoolean())
                 .onBackpressureDrop()
-                // Never cancelled, because that would interrupt a driver.
-                .concatMap(tick -> Mono.fromFuture(() -> hasChanges().toFuture(), true), 0)
+                .concatMap(tick -> SideCalls.detached(this::hasChanges), 0)
                 .filter(found -> found)
                 .next()
                 .publishOn(Schedulers.boundedElastic())

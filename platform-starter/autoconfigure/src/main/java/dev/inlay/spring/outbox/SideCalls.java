@@ -1,0 +1,28 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.time.BlockingCalls;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+
+/** Calls that the outbox makes beside the caller's transaction, without disturbing that transaction. */
+final class SideCalls {
+
+    private SideCalls() {}
+
+    /**
+     * Runs statements outside the caller's reactive transaction. They are never cancelled, because that would interrupt a driver, or
+     * race with the pool for a connection.
+     */
+    static <T> Mono<T> detached(Supplier<Mono<T>> statements) {
+        return Mono.fromFuture(() -> statements.get().toFuture(), true);
+    }
+
+    /**
+     * Waits for a call on the subscriber's thread, because a JDBC transaction belongs to its thread.
+     *
+     * @param what the call in words, as {@code a read of jobs}
+     */
+    static <T> Mono<T> onCallerThread(Mono<T> call, String what) {
+        return Mono.fromCallable(() -> BlockingCalls.await(call, what + " in a JDBC transaction", "R2DBC"));
+    }
+}

@@ -4,17 +4,14 @@
 The tests compare the lists with the code, so they pass if a flag and its line are deleted together.
 usage: check_lists.py REPOSITORY
 """
-import subprocess
 import sys
 from pathlib import Path
+
+from suite_map import git
 
 FOLDER = "tests/surface/lists"
 # Exceptions, which may be withdrawn.
 CHANGED = "changed.txt"
-
-
-def git(root, *arguments):
-    return subprocess.run(["git", "-C", root, *arguments], check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
 
 
 def faults(root):

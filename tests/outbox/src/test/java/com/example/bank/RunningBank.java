@@ -83,7 +83,6 @@ public final class RunningBank implements AutoCloseable {
                 "--spring.r2dbc.pool.initial-size=1",
                 "--spring.r2dbc.pool.max-size=2",
                 "--HOME=" + home,
-                "--inlay.defaults=2",
                 "--inlay.host-address=127.0.0.1",
                 "--inlay.outbox.poll-interval=200ms",
                 "--inlay.components.pubsub.type=pubsub.in-memory",

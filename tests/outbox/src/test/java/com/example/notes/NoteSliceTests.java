@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @JpaSlice
 @AutoConfigureInlay
 @Import(NoteSliceTests.Notes.class)
-@TestPropertySource(properties = "inlay.defaults=2")
+@TestPropertySource(properties = "inlay.outbox.jobs=true")
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class NoteSliceTests {
 

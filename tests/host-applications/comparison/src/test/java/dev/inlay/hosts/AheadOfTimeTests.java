@@ -42,10 +42,14 @@ class AheadOfTimeTests {
         ClassPath processed = process(plain, settings);
 
         Files.writeString(secrets, "{\"word\": \"sesame\"}");
-        String[] options = Stream.concat(
-                        settings.stream(), Stream.of("-Dspring.aot.enabled=true", "-Dinlay.defaults=2"))
-                .toArray(String[]::new);
-        try (Application application = Application.start(processed, MAIN, folder, options)) {
+        assertWorks(processed, settings, Stream.of("-Dspring.aot.enabled=true"));
+        assertWorks(processed, settings, Stream.of("-Dspring.aot.enabled=true", "-Dinlay.defaults=2"));
+    }
+
+    private void assertWorks(ClassPath processed, List<String> settings, Stream<String> atRuntime) throws Exception {
+        String[] options = Stream.concat(settings.stream(), atRuntime).toArray(String[]::new);
+        Path home = Files.createTempDirectory(folder, "home");
+        try (Application application = Application.start(processed, MAIN, home, options)) {
             assertThat(application.get("/state")).hasToString("{\"product\":\"tea\"}");
             assertThat(application.get("/event")).hasToString("{\"product\":\"milk\"}");
             assertThat(application.get("/actor")).hasToString("{\"items\":1}");

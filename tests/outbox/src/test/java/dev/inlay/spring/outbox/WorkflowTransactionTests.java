@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.EnumSource.Mode.EXCLUDE;
+import static org.springframework.util.StringUtils.addStringToArray;
 
 import com.example.bank.RunningBank;
 import com.example.bank.RunningBank.Driver;
@@ -14,6 +15,7 @@ import com.example.bank.Tally;
 import dev.inlay.codec.CodecException;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.job.ScheduledJob;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowCallException;
@@ -25,9 +27,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,7 @@ import reactor.core.scheduler.Schedulers;
 class WorkflowTransactionTests {
 
     private static final String TIMED_OUT = TimeoutException.class.getName();
+    private static final String VERSION_2 = "--inlay.defaults=2";
 
     /** The first three are on PostgreSQL. The last is the application of a test, whose starts and signals wait in memory. */
     enum Setup {
@@ -61,13 +64,13 @@ class WorkflowTransactionTests {
         ISOLATED
     }
 
-    private static final Map<Setup, RunningBank> BANKS = new EnumMap<>(Setup.class);
+    private static final Map<String, RunningBank> BANKS = new HashMap<>();
+    private static final List<MariaDbServer> MARIADBS = new ArrayList<>();
 
     @TempDir
     static Path folder;
 
     private static @Nullable EmbeddedPostgres postgres;
-    private static @Nullable MariaDbServer mariaDb;
 
     private final String id = UUID.randomUUID().toString();
     private final AtomicInteger runs = new AtomicInteger();
@@ -77,40 +80,43 @@ class WorkflowTransactionTests {
     @AfterAll
     static void stop() throws IOException {
         BANKS.values().forEach(RunningBank::close);
-        if (mariaDb != null) {
-            mariaDb.close();
+        for (MariaDbServer server : MARIADBS) {
+            server.close();
         }
         if (postgres != null) {
             postgres.close();
         }
     }
 
-    private void use(Setup setup) throws IOException {
-        if (!BANKS.containsKey(setup)) {
-            BANKS.put(setup, start(setup, Files.createTempDirectory(folder, "home")));
+    private void use(Setup setup, String... properties) throws IOException {
+        String key = setup + " " + List.of(properties);
+        if (!BANKS.containsKey(key)) {
+            BANKS.put(key, start(setup, Files.createTempDirectory(folder, "home"), properties));
         }
-        bank = requireNonNull(BANKS.get(setup));
+        bank = requireNonNull(BANKS.get(key));
     }
 
-    private static RunningBank start(Setup setup, Path home) throws IOException {
+    private static RunningBank start(Setup setup, Path home, String... properties) throws IOException {
         return switch (setup) {
-            case JDBC, JPA, R2DBC -> new RunningBank(Driver.valueOf(setup.name()), postgresUrl(setup), home);
+            case JDBC, JPA, R2DBC -> new RunningBank(Driver.valueOf(setup.name()), postgresUrl(), home, properties);
             case MARIADB -> {
-                mariaDb = new MariaDbServer(Files.createTempDirectory(folder, "data"));
-                yield new RunningBank(Driver.JDBC, MariaDbServer.url(mariaDb.port()) + "&user=root", home);
+                MariaDbServer server = new MariaDbServer(Files.createTempDirectory(folder, "data"));
+                MARIADBS.add(server);
+                yield new RunningBank(Driver.JDBC, MariaDbServer.url(server.port()) + "&user=root", home, properties);
             }
-            case H2 -> new RunningBank(Driver.JDBC, h2Url(), home);
-            case ISOLATED -> new RunningBank(Driver.JDBC, h2Url(), home, "--inlay.isolated=true");
+            case H2 -> new RunningBank(Driver.JDBC, h2Url(), home, properties);
+            case ISOLATED ->
+                new RunningBank(Driver.JDBC, h2Url(), home, addStringToArray(properties, "--inlay.isolated=true"));
         };
     }
 
-    private static String postgresUrl(Setup setup) throws IOException {
+    private static String postgresUrl() throws IOException {
         if (postgres == null) {
             postgres = EmbeddedPostgres.builder()
                     .setPGStartupWait(Duration.ofMinutes(1))
                     .start();
         }
-        String name = setup.name().toLowerCase(Locale.ROOT);
+        String name = "bank" + BANKS.size();
         new JdbcTemplate(postgres.getPostgresDatabase()).execute("CREATE DATABASE " + name);
         return postgres.getJdbcUrl("postgres", name);
     }
@@ -136,7 +142,7 @@ class WorkflowTransactionTests {
     @ParameterizedTest
     @EnumSource(names = {"JPA", "R2DBC", "ISOLATED"})
     void only_the_attempt_of_an_activity_that_commits_schedules_its_job(Setup setup) throws IOException {
-        use(setup);
+        use(setup, VERSION_2);
         JobClient jobs = bank.jobs();
         JobOptions later = JobOptions.after(Duration.ofDays(1));
 
@@ -147,6 +153,25 @@ class WorkflowTransactionTests {
 
         await().atMost(LIMIT).until(() -> jobs.blocking().get(id + 2) != null);
         assertThat(jobs.blocking().get(id + 1)).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JPA", "R2DBC", "MARIADB"})
+    void a_change_of_a_job_right_after_a_commit_does_not_overtake_the_committed_one(Setup setup) throws IOException {
+        use(setup, VERSION_2);
+        JobClient jobs = bank.jobs();
+        JobOptions later = JobOptions.after(Duration.ofDays(1));
+        List<String> names = IntStream.range(0, 20).mapToObj(i -> id + i).toList();
+
+        for (String name : names) {
+            bank.commit(jobs.delete(name).then(), jobs.schedule(name + "-deleted", later));
+            jobs.blocking().schedule(name, later);
+            jobs.blocking().delete(name + "-deleted");
+        }
+
+        awaitEmptyOutbox();
+        assertThat(jobs.blocking().list().stream().map(ScheduledJob::name).filter(name -> name.startsWith(id)))
+                .containsExactlyInAnyOrderElementsOf(names);
     }
 
     @ParameterizedTest

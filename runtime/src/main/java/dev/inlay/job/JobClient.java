@@ -62,8 +62,8 @@ public interface JobClient {
      * @param name the name of the job, which is unique within the application and must not contain a slash
      * @param options the schedule and the failure policy of the job
      * @param data the value that each call of the handler gets, which is stored as JSON, or {@code null} for none
-     * @return {@code true} if the job was created. As part of a transaction, {@code true} means that no such job
-     *     existed at the time of the call
+     * @return {@code true} if the job was created. If the change waits in the outbox, as it does in a transaction,
+     *     {@code true} means that no such job existed at the time of the call
      * @throws dev.inlay.error.InlayException with {@link dev.inlay.error.JobError#NAME_EMPTY} if the name is empty,
      *     with {@link dev.inlay.error.JobError#SCHEDULE_EMPTY} if the options have neither a schedule nor a due time,
      *     and with {@link dev.inlay.error.JobError#SCHEDULE} if the job is invalid or the scheduler cannot be reached

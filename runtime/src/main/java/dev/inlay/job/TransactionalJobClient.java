@@ -40,10 +40,18 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
 
     @Override
     public Mono<Boolean> scheduleIfAbsent(String name, JobOptions options, @Nullable Object data) {
-        return offer(Operation.SCHEDULE_IF_ABSENT, name, operation -> scheduling(operation, name, options, data))
-                .flatMap(isStored -> isStored
-                        ? get(name).hasElement().map(exists -> !exists)
-                        : immediate.scheduleIfAbsent(name, options, data));
+        return Mono.defer(() -> {
+            Operation operation = Operation.SCHEDULE_IF_ABSENT;
+            Mono<Boolean> isAbsent = Mono.defer(() -> get(name))
+                    .hasElement()
+                    .map(exists -> !exists)
+                    .cache();
+            return outbox.offer(
+                            JobChange.topic(operation, name),
+                            () -> scheduling(operation, name, options, data).toEvent(),
+                            isAbsent)
+                    .flatMap(isStored -> isStored ? isAbsent : immediate.scheduleIfAbsent(name, options, data));
+        });
     }
 
     @Override

@@ -588,16 +588,25 @@ public record InlayProperties(
      * @param jobs Whether jobs that are scheduled or deleted in a database transaction are changed through the outbox, after the
      *     commit. Otherwise they are changed at once. With inlay.defaults=2, defaults to true in databases that have the
      *     table of the outbox.
+     * @param orderedJobs Whether a change of a job outside a transaction is stored behind the committed changes of that job that still
+     *     wait in the outbox. Otherwise it can overtake them. Defaults to false, but to true with inlay.defaults=2.
      */
     public record Outbox(
             @DefaultValue("true") boolean enabled,
             @DefaultValue("inlay_outbox") String table,
             @Nullable Boolean createTables,
             @DefaultValue("200ms") Duration pollInterval,
-            @DefaultValue("false") boolean jobs) {
+            @DefaultValue("false") boolean jobs,
+            @Nullable Boolean orderedJobs) {
 
         @ConstructorBinding
         public Outbox {}
+
+        /** Settings without an order for the changes of jobs outside transactions. */
+        public Outbox(
+                boolean enabled, String table, @Nullable Boolean createTables, Duration pollInterval, boolean jobs) {
+            this(enabled, table, createTables, pollInterval, jobs, null);
+        }
 
         /** Settings for events only. */
         public Outbox(boolean enabled, String table, @Nullable Boolean createTables, Duration pollInterval) {

@@ -19,6 +19,11 @@ public interface JobOutbox {
      */
     Mono<Boolean> offer(String topic, Supplier<PublishRequest> change);
 
+    /** @param read runs before a change is stored outside a transaction, because that change may be applied at once */
+    default Mono<Boolean> offer(String topic, Supplier<PublishRequest> change, Mono<?> read) {
+        return offer(topic, change);
+    }
+
     /** Wraps a read, so that a change that follows it in a reactive chain is still in the caller's transaction. */
     default <T> Flux<T> keepTransaction(Flux<T> read) {
         return read;

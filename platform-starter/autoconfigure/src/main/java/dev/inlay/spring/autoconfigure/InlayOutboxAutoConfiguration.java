@@ -116,9 +116,11 @@ public class InlayOutboxAutoConfiguration {
     @Conditional(OnDatabase.class)
     @ConditionalOnMissingBean
     @ConditionalOnProperty("inlay.outbox.jobs")
-    JobClient inlayJobClient(ObjectProvider<Outbox> outbox, InlayRuntime runtime) {
+    JobClient inlayJobClient(ObjectProvider<Outbox> outbox, InlayRuntime runtime, InlayProperties properties) {
         Outbox enabled = outbox.getIfAvailable();
-        return enabled == null ? runtime.client(JobClient.class) : enabled.jobClient(runtime);
+        return enabled == null
+                ? runtime.client(JobClient.class)
+                : enabled.jobClient(runtime, properties.outbox().orderedJobs());
     }
 
     @Bean

@@ -27,7 +27,8 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
     record Change(int version, String property, String value) {}
 
     /** In the order of the versions. A test compares the rows with those in docs/upgrading.md. */
-    static final List<Change> CHANGES = List.of(new Change(2, "inlay.outbox.jobs", "true"));
+    static final List<Change> CHANGES =
+            List.of(new Change(2, "inlay.outbox.jobs", "true"), new Change(2, "inlay.outbox.ordered-jobs", "true"));
 
     private static final String PROPERTY = "inlay.defaults";
     private static final String SOURCE_NAME = "inlayVersionedDefaults";

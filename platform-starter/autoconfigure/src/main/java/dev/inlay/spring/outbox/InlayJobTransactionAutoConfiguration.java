@@ -43,7 +43,10 @@ class InlayJobTransactionAutoConfiguration {
         boolean isExplicit = VersionedDefaults.isExplicit(environment, "inlay.outbox.jobs");
         Outbox used = properties.outbox().jobs() ? outbox.getIfAvailable() : null;
         if (used != null) {
-            return isExplicit ? used.jobClient(runtime) : used.jobClientWithOptionalTable(runtime);
+            Boolean isOrdered = properties.outbox().orderedJobs();
+            return isExplicit
+                    ? used.jobClient(runtime, isOrdered)
+                    : used.jobClientWithOptionalTable(runtime, isOrdered);
         }
         // Creating the bean starts it.
         watcher.getIfAvailable();

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,13 +145,18 @@ final class OutboxRelay {
     }
 
     /** Stores a change of a job outside a transaction if a committed change of that job waits, and tells whether it did. */
-    Mono<Boolean> appendBehindSameJob(String topic, Supplier<PublishRequest> change, boolean holdsConnection) {
-        if (isTableMissing() || isInMemory.test(JobChanges.DESTINATION)) {
+    Mono<Boolean> appendBehindSameJob(String topic, Mono<PublishRequest> change, boolean holdsConnection) {
+        // A second database that is down may have no outbox at all, and must not delay each change.
+        boolean isUnused = state == TableState.UNKNOWN && !database.isPrimary() && !jobs.isRecent(topic);
+        if (isUnused || isTableMissing() || isInMemory.test(JobChanges.DESTINATION)) {
             return Mono.just(false);
         }
         return jobs.mayConflict(topic, state == TableState.READY, holdsConnection)
-                .flatMap(conflicts ->
-                        conflicts ? jobs.append(change.get(), holdsConnection).thenReturn(true) : Mono.just(false));
+                .flatMap(conflicts -> conflicts ? change.flatMap(jobs::append).thenReturn(true) : Mono.just(false));
+    }
+
+    void warnIfJobChangeMayOvertake(String topic) {
+        jobs.warnIfRecent(topic);
     }
 
     /** A signal must not overtake the start of its workflow. */
@@ -316,7 +320,8 @@ final class OutboxRelay {
     Mono<Void> stop() {
         return Mono.defer(() -> {
             timers.dispose();
-            return Flux.fromIterable(components.values())
+            return jobs.stop()
+                    .thenMany(Flux.fromIterable(components.values()))
                     .flatMap(ComponentRelay::stop)
                     .then(lease.release())
                     .onErrorComplete();

@@ -4,6 +4,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of the last events that this instance has committed, which may still be in the table. Thread-safe. */
 final class RecentKeys {
@@ -18,6 +19,9 @@ final class RecentKeys {
 
     private final TimeSource time;
 
+    /** The time of the commit whose key was evicted last. */
+    private @Nullable Long evicted;
+
     RecentKeys(TimeSource time) {
         this.time = time;
     }
@@ -26,12 +30,20 @@ final class RecentKeys {
         keys.remove(key);
         keys.put(key, time.nanoTime());
         if (keys.size() > MAX_KEYS) {
-            keys.remove(keys.keySet().iterator().next());
+            evicted = keys.remove(keys.keySet().iterator().next());
         }
     }
 
     synchronized boolean has(String key) {
-        Long committed = keys.get(key);
+        return isRecent(keys.get(key));
+    }
+
+    /** Whether {@link #has} may miss a key, because there were too many. */
+    synchronized boolean isIncomplete() {
+        return isRecent(evicted);
+    }
+
+    private boolean isRecent(@Nullable Long committed) {
         return committed != null && time.since(committed).compareTo(MEMORY) < 0;
     }
 }

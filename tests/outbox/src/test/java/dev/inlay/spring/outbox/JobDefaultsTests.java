@@ -16,9 +16,13 @@ import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -62,8 +66,17 @@ class JobDefaultsTests {
     @TempDir
     Path folder;
 
+    private volatile boolean hasConnections = true;
     private final DataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1") {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    if (!hasConnections) {
+                        throw new SQLTransientConnectionException("the pool is exhausted");
+                    }
+                    return super.getConnection();
+                }
+            };
     private final JdbcTemplate sql = new JdbcTemplate(database);
     private final JdbcTransactionManager manager = new JdbcTransactionManager(database);
 
@@ -255,9 +268,7 @@ class JobDefaultsTests {
             withJdbc(VERSION_2).run(other -> {
                 BlockingJobClient ofOther = jobs(other);
                 commit(() -> {
-                    jobs.delete("blocker");
-                    // The relay holds back all later changes.
-                    sql.update("UPDATE inlay_outbox SET rejected = 1, data = X'00'");
+                    deleteWithoutRelay(jobs, "blocker");
                     jobs.delete("rescheduled");
                     jobs.schedule("deleted", LATER);
                     jobs.schedule("old-1", LATER);
@@ -269,7 +280,7 @@ class JobDefaultsTests {
                 jobs.scheduleIfAbsent("old-2", LATER, null);
                 assertThat(names(owner)).containsExactly("unrelated");
             });
-            sql.update("DELETE FROM inlay_outbox WHERE rejected = 1");
+            resumeRelay();
 
             awaitJobs(owner, "rescheduled", "unrelated", "old-2");
         });
@@ -299,6 +310,49 @@ class JobDefaultsTests {
 
                     awaitJobs(context, "moved", "after the deletion");
                 });
+    }
+
+    @Test
+    void version_1_changes_a_job_outside_a_transaction_at_once_and_warns_if_that_can_overtake(CapturedOutput log) {
+        withJdbc("inlay.outbox.jobs=true").run(context -> {
+            BlockingJobClient jobs = jobs(context);
+            commit(() -> deleteWithoutRelay(jobs, "moved"));
+            jobs.schedule("unrelated", LATER);
+            assertThat(log).doesNotContain("ordered-jobs");
+
+            assertThat(jobs.scheduleIfAbsent("moved", LATER, null)).isTrue();
+            assertThat(jobs.scheduleIfAbsent("moved", LATER, null)).isFalse();
+            assertThat(log).containsOnlyOnce("inlay.outbox.ordered-jobs=true");
+        });
+    }
+
+    /** The relay holds back all later changes, until {@link #resumeRelay}. */
+    private void deleteWithoutRelay(BlockingJobClient jobs, String name) {
+        jobs.delete(name);
+        sql.update("UPDATE inlay_outbox SET rejected = 1, data = X'00'");
+    }
+
+    private void resumeRelay() {
+        sql.update("DELETE FROM inlay_outbox WHERE rejected = 1");
+    }
+
+    @Test
+    void a_change_that_gets_no_connection_returns_and_is_stored_later_even_after_a_burst() {
+        withJdbc(VERSION_2).run(context -> {
+            BlockingJobClient jobs = jobs(context);
+            commit(() -> {
+                deleteWithoutRelay(jobs, "blocker");
+                IntStream.range(0, 1_100).forEach(i -> jobs.delete("job-" + i));
+            });
+
+            hasConnections = false;
+            assertThat(jobs.scheduleIfAbsent("job-0", LATER, null)).isTrue();
+            assertThat(names(context)).isEmpty();
+            hasConnections = true;
+            resumeRelay();
+
+            awaitJobs(context, "job-0");
+        });
     }
 
     @Test

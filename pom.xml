@@ -72,6 +72,7 @@
     <dapr-sdk-springboot.version>1.16.1</dapr-sdk-springboot.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <cel.version>0.6.1</cel.version>
+    <asm.version>9.9.1</asm.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
@@ -199,6 +200,16 @@
         <groupId>org.projectnessie.cel</groupId>
         <artifactId>cel-standalone</artifactId>
         <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.cronutils</groupId>

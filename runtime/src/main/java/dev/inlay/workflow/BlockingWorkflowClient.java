@@ -73,12 +73,11 @@ public interface BlockingWorkflowClient {
      * @param <R> the type of the result
      * @param type the {@link Workflow @Workflow} class or interface
      * @param id the id of the workflow
-     * @param query a function that calls one {@link Query @Query} method and returns its result unchanged
+     * @param query a function that calls one {@link Query @Query} method
      * @return the result of the method, which may be {@code null}
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code STALLED} if its
      *     history cannot be replayed
-     * @throws IllegalArgumentException if the function does not call exactly one {@code @Query} method, or changes its
-     *     result
+     * @throws IllegalArgumentException if the function does not call exactly one {@code @Query} method
      */
     <W, R> @Nullable R query(Class<W> type, String id, Function<W, @Nullable R> query);
 
@@ -90,14 +89,13 @@ public interface BlockingWorkflowClient {
      * @param <R> the type of the result
      * @param type the {@link Workflow @Workflow} class or interface
      * @param id the id of the workflow
-     * @param update a function that calls one {@link Update @Update} method and returns its result unchanged
+     * @param update a function that calls one {@link Update @Update} method
      * @return the result of the method, as soon as the change is stored; may be {@code null}
      * @throws WorkflowFailure if the method throws an exception
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code ENDED} if the
      *     workflow has ended. The reason is {@code UNAVAILABLE} if there is no result within 30 seconds; the update
      *     then remains stored and can still take effect
-     * @throws IllegalArgumentException if the function does not call exactly one {@code @Update} method, or changes its
-     *     result
+     * @throws IllegalArgumentException if the function does not call exactly one {@code @Update} method
      */
     <W, R> @Nullable R update(Class<W> type, String id, Function<W, @Nullable R> update);
 
@@ -110,12 +108,12 @@ public interface BlockingWorkflowClient {
      * @param type the {@link Workflow @Workflow} class or interface
      * @param id the id of the workflow
      * @param updateId the idempotency key of the update, with 1 to 256 characters
-     * @param update a function that calls one {@link Update @Update} method and returns its result unchanged
+     * @param update a function that calls one {@link Update @Update} method
      * @return the result of the method, as soon as the change is stored; may be {@code null}
      * @throws WorkflowFailure if the method throws an exception
      * @throws WorkflowCallException in the same cases as {@link #update(Class, String, Function)}
      * @throws IllegalArgumentException if the update id is empty or too long, or if the function does not call exactly
-     *     one {@code @Update} method, or changes its result
+     *     one {@code @Update} method
      */
     <W, R> @Nullable R update(Class<W> type, String id, String updateId, Function<W, @Nullable R> update);
 

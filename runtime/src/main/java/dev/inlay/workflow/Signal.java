@@ -11,9 +11,9 @@ import java.lang.annotation.Target;
  * use {@link WorkflowClient#signal}, and do not wait for the method to run. If the caller needs a result, use an
  * {@link Update @Update}.
  *
- * <p>Signal methods run one at a time, while the {@link Run @Run} method waits. A signal method returns {@code void},
- * may change fields, and cannot wait itself. If it throws a {@link WorkflowFailure}, the {@code @Run} method gets that
- * failure where it waits or takes its next step.
+ * <p>Signal methods begin in the order of their signals, while the {@link Run @Run} method waits. A signal method
+ * returns {@code void}, and may change fields, call activities and wait. Other code runs only while it waits. If it
+ * throws a {@link WorkflowFailure}, the {@code @Run} method gets that failure where it waits or takes its next step.
  */
 @Documented
 @Target(ElementType.METHOD)

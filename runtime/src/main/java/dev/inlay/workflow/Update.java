@@ -11,9 +11,9 @@ import java.lang.annotation.Target;
  * Callers use {@code update} of {@link WorkflowClient}. If the caller need not wait, use a {@link Signal @Signal}; if
  * the method only reads, use a {@link Query @Query}.
  *
- * <p>Like a signal method, the method runs while the {@link Run @Run} method waits, and cannot wait itself. It can
- * reject the update by throwing an exception. The caller then gets a {@link WorkflowFailure}, and any changes that the
- * method has made to fields are discarded.
+ * <p>Like a signal method, the method runs while the {@link Run @Run} method waits, and may call activities and wait.
+ * If it throws an exception, the caller gets a {@link WorkflowFailure}. An exception before the method first waits
+ * rejects the update: any changes that the method has made to fields are discarded.
  */
 @Documented
 @Target(ElementType.METHOD)

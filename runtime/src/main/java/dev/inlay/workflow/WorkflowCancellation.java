@@ -2,7 +2,8 @@ package dev.inlay.workflow;
 
 /**
  * Thrown in workflow code after {@link WorkflowClient#cancel}, at the point where the code waits or takes its next
- * step.
+ * step. A call in a {@code finally} block is not cancelled, and neither is
+ * {@link WorkflowContext#uncancellable(Runnable) an uncancellable block}.
  *
  * <p>The code gets this exception only once, so it can catch it and take further steps. If the code does not catch it,
  * the compensations run and the workflow ends as {@link WorkflowStatus#CANCELED}. A caller that waits for the result of

@@ -13,7 +13,8 @@ import reactor.core.publisher.Mono;
  *
  * <p>Several methods take a function such as {@code workflow -> workflow.run(order)}. The function does not run the
  * workflow. It gets a proxy that records which method is called with which arguments, and it must make exactly one
- * call.
+ * call. If the function of a query or an update does more than return the result, it runs a second time on the real
+ * result, and its value is returned. Such a function must have no side effects.
  *
  * <p>Inside a database transaction of the application, {@code start}, {@link #signal} and {@link #cancel} take effect
  * only if the transaction commits. The other methods ignore transactions.
@@ -82,12 +83,11 @@ public interface WorkflowClient {
      * @param <R> the type of the result
      * @param type the {@link Workflow @Workflow} class or interface
      * @param id the id of the workflow
-     * @param query a function that calls one {@link Query @Query} method and returns its result unchanged
+     * @param query a function that calls one {@link Query @Query} method
      * @return the result of the method, or an empty {@code Mono} if that is {@code null}
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code STALLED} if its
      *     history cannot be replayed
-     * @throws IllegalArgumentException if the function does not call exactly one {@code @Query} method, or changes its
-     *     result
+     * @throws IllegalArgumentException if the function does not call exactly one {@code @Query} method
      */
     <W, R> Mono<R> query(Class<W> type, String id, Function<W, @Nullable R> query);
 
@@ -99,15 +99,14 @@ public interface WorkflowClient {
      * @param <R> the type of the result
      * @param type the {@link Workflow @Workflow} class or interface
      * @param id the id of the workflow
-     * @param update a function that calls one {@link Update @Update} method and returns its result unchanged
+     * @param update a function that calls one {@link Update @Update} method
      * @return the result of the method, as soon as the change is stored, or an empty {@code Mono} if the result is
      *     {@code null}
      * @throws WorkflowFailure if the method throws an exception
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code ENDED} if the
      *     workflow has ended. The reason is {@code UNAVAILABLE} if there is no result within 30 seconds; the update
      *     then remains stored and can still take effect
-     * @throws IllegalArgumentException if the function does not call exactly one {@code @Update} method, or changes its
-     *     result
+     * @throws IllegalArgumentException if the function does not call exactly one {@code @Update} method
      */
     <W, R> Mono<R> update(Class<W> type, String id, Function<W, @Nullable R> update);
 
@@ -120,13 +119,13 @@ public interface WorkflowClient {
      * @param type the {@link Workflow @Workflow} class or interface
      * @param id the id of the workflow
      * @param updateId the idempotency key of the update, with 1 to 256 characters
-     * @param update a function that calls one {@link Update @Update} method and returns its result unchanged
+     * @param update a function that calls one {@link Update @Update} method
      * @return the result of the method, as soon as the change is stored, or an empty {@code Mono} if the result is
      *     {@code null}
      * @throws WorkflowFailure if the method throws an exception
      * @throws WorkflowCallException in the same cases as {@link #update(Class, String, Function)}
      * @throws IllegalArgumentException if the update id is empty or too long, or if the function does not call exactly
-     *     one {@code @Update} method, or changes its result
+     *     one {@code @Update} method
      */
     <W, R> Mono<R> update(Class<W> type, String id, String updateId, Function<W, @Nullable R> update);
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The deterministic replacements for clocks, random values, sleeping and threads in the code of a
  * {@link Workflow @Workflow}. A workflow class gets its context as a constructor parameter, and may use it only on the
- * thread that runs the workflow's code. Activities use {@link ActivityContext} instead.
+ * threads on which Inlay runs its code. Activities use {@link ActivityContext} instead.
  *
  * <p>A waiting workflow does not hold a thread for long. To free the thread, a waiting method throws an {@link Error},
  * and the workflow is replayed later. Workflow code must therefore not catch {@code Error} or {@code Throwable}. A
@@ -32,7 +32,8 @@ public interface WorkflowContext {
     Instant now();
 
     /**
-     * Returns a new UUID that is the same in each replay. Use it instead of {@code UUID.randomUUID()}.
+     * Returns a new UUID that is the same in each replay. Use it instead of {@code UUID.randomUUID()}. A call
+     * counts as a step, so guard an added or removed one with {@link #patched}.
      *
      * @return a UUID that is unique, but must not be used as a secret
      */
@@ -93,27 +94,64 @@ public interface WorkflowContext {
     boolean await(Duration timeout, BooleanSupplier condition);
 
     /**
-     * Starts an activity or a child workflow without waiting for it, as in
-     * {@code flow.async(() -> payments.charge(order))}.
+     * Runs a function in parallel with the code that follows, as in {@code flow.async(() -> payments.charge(order))}.
+     * The function is workflow code: it can take several steps, wait, catch failures and start further functions.
+     *
+     * <p>The function runs at once, until it first waits. An exception up to that point is thrown by this method. Only
+     * one function runs at a time, and the others go on only where it waits, so fields need no locks.
      *
      * <p>The workflow does not complete or continue as new until the task has ended, unless the task was passed to
-     * {@link #any} and another task ended first. If the workflow fails, the activity is no longer retried and the child
-     * is cancelled. The workflow then ends when they have ended.
+     * {@link #any} and another task ended first. If the workflow fails, it stops the task as {@link Task#cancel} does,
+     * and waits for its end. The failure of a task that nobody joins is logged as a warning.
      *
      * @param <T> the type of the result
-     * @param call a function that makes exactly one call of an activity or a child, and returns its result unchanged
-     * @return a task for the result of the call
+     * @param call the function
+     * @return a task for the result of the function, or for its {@link WorkflowFailure}
      */
     <T extends @Nullable Object> Task<T> async(Supplier<T> call);
 
     /**
-     * Starts an activity or a child workflow that has no result, without waiting for it. The rules of
-     * {@link #async(Supplier)} apply.
+     * Runs a function without a result in parallel, as {@link #async(Supplier)} does.
      *
-     * @param call a function that makes exactly one call of an activity or a child
-     * @return a task that ends when the call has ended
+     * @param call the function
+     * @return a task that ends when the function has ended
      */
     Task<@Nullable Void> async(Runnable call);
+
+    /**
+     * Runs steps that a cancellation must not interrupt, and returns their result. A cancellation also spares the tasks
+     * that the block starts, and is thrown at the first step after the block.
+     *
+     * @param <T> the type of the result
+     * @param block the workflow code
+     * @return the result of the block
+     */
+    default <T extends @Nullable Object> T uncancellable(Supplier<T> block) {
+        return block.get();
+    }
+
+    /**
+     * Runs steps without a result, as {@link #uncancellable(Supplier)} does.
+     *
+     * @param block the workflow code
+     */
+    default void uncancellable(Runnable block) {
+        uncancellable(() -> {
+            block.run();
+            return true;
+        });
+    }
+
+    /**
+     * Tells whether a signal or update method is waiting, for example for an activity. A workflow with such methods
+     * calls {@code flow.await(() -> !flow.hasRunningHandlers())} before it reads its fields for its result or for
+     * {@link #continueAsNew}.
+     *
+     * @return {@code true} if a signal or an update has reached the workflow, and its method has not ended
+     */
+    default boolean hasRunningHandlers() {
+        return false;
+    }
 
     /**
      * Waits until all tasks have ended, and returns their results. If tasks have failed, this method still waits for
@@ -130,10 +168,11 @@ public interface WorkflowContext {
 
     /**
      * Waits until one of the tasks has ended. The other tasks keep running, but the workflow can complete without them.
+     * If one of them is inside a {@code try} with a {@code finally} block by then, it is cancelled and awaited.
      *
      * @param <T> the type of the tasks
      * @param tasks the tasks to wait for
-     * @return the task that has ended, whose {@link Task#join} returns its result or throws its failure
+     * @return the task that has ended first, whose {@link Task#join} returns its result or throws its failure
      * @throws WorkflowCancellation if the workflow is cancelled
      */
     <T extends Task<?>> T any(List<T> tasks);
@@ -141,7 +180,7 @@ public interface WorkflowContext {
     /**
      * Returns a proxy that runs another workflow as a child, with a history of its own. Calling the {@link Run @Run}
      * method of the proxy starts the child and waits for its result, or throws a {@link ChildWorkflowFailure}. The id
-     * of the child is generated, and begins with the id of this workflow.
+     * of the child is generated, and begins with the id of this workflow, or with at least 190 characters of it.
      *
      * @param <W> the type of the child workflow
      * @param type the {@link Workflow @Workflow} class or interface of the child

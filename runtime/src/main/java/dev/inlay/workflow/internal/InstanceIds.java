@@ -1,12 +1,10 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.workflow.internal.core.ChildIds;
 import dev.inlay.workflow.internal.core.Refusal;
 
 /** The ids of workflows become those of actors, and parts of the names of reminders. */
 final class InstanceIds {
-
-    /** Leaves room in the name of a job for namespace, application and task. */
-    static final int MAX_LENGTH = 256;
 
     private InstanceIds() {}
 
@@ -14,13 +12,13 @@ final class InstanceIds {
     static String check(String id) {
         boolean hasForbidden = id.codePoints().anyMatch(c -> c < 0x20 || c == 0x7f || "#?/\\".indexOf(c) >= 0);
         if (id.isEmpty()
-                || id.length() > MAX_LENGTH
+                || id.length() > ChildIds.MAX_LENGTH
                 || id.equals(".")
                 || id.equals("..")
                 || id.contains("||")
                 || hasForbidden) {
             throw Refusal.INVALID.exception(
-                    "the instance id is not allowed (expected: 1 to " + MAX_LENGTH
+                    "the instance id is not allowed (expected: 1 to " + ChildIds.MAX_LENGTH
                             + " characters, without # ? / \\ || and control characters): ",
                     null);
         }

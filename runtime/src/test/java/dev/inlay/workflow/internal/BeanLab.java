@@ -124,6 +124,7 @@ final class BeanLab implements AutoCloseable {
         final List<String> items = new ArrayList<>();
         String input;
         Consumer<String> onSignal = item -> {};
+        Consumer<String> onUpdate = item -> {};
 
         Scripted(WorkflowContext flow, Shop shop, ChangedShop changed) {
             this.flow = flow;
@@ -149,6 +150,7 @@ final class BeanLab implements AutoCloseable {
             if (item.isEmpty()) {
                 throw new IllegalArgumentException("an item is empty");
             }
+            onUpdate.accept(item);
             return items.size();
         }
 
@@ -304,6 +306,11 @@ final class BeanLab implements AutoCloseable {
 
     void signal(String id, String item) {
         lab.result(client().signal(Script.class, id, script -> script.add(item)));
+        lab.pass(Duration.ofMillis(200));
+    }
+
+    void cancel(String id) {
+        lab.result(client().cancel(id));
         lab.pass(Duration.ofMillis(200));
     }
 

@@ -72,6 +72,7 @@ class WorkflowClassTests {
 
             assertThat(beans.result("w")).isEqualTo("10000");
             assertThat(beans.calls).hasSize(10_000);
+            assertThat(beans.threads.getLargestPoolSize()).isOne();
             assertThat(beans.replays).hasValue(1);
         }
 
@@ -409,17 +410,11 @@ class WorkflowClassTests {
         @Test
         void misuseStallsWithItsCure() {
             beans.deploy(run -> switch (run.input) {
-                case "two calls" ->
-                    run.flow
-                            .async(() -> run.shop.echo("a") + run.shop.echo("b"))
-                            .join();
                 case "condition" ->
                     "" + run.flow.await(MINUTE, () -> run.shop.echo("a").isEmpty());
                 case "thread" ->
                     CompletableFuture.supplyAsync(() -> run.shop.echo("a"), beans.threads)
                             .join();
-                case "changed result" ->
-                    run.flow.async(() -> run.shop.echo("a") + "!").join();
                 case "caught" -> {
                     try {
                         yield run.flow.continueAsNew("");
@@ -429,17 +424,11 @@ class WorkflowClassTests {
                 }
                 default -> "x".repeat(5 << 20);
             });
-            Stream.of("two calls", "condition", "thread", "changed result", "caught", "huge")
-                    .forEach(input -> beans.start(input, input));
+            Stream.of("condition", "thread", "caught", "huge").forEach(input -> beans.start(input, input));
 
-            beans.assertStalled("two calls", "makes 2 calls in WorkflowContext.async");
             beans.assertStalled("condition", "takes a step in a condition");
             beans.assertStalled("thread", "has left its thread");
-            beans.assertStalled("changed result", "changes the result of a call");
             beans.assertStalled("caught", "goes on after WorkflowContext.continueAsNew");
-            assertThatThrownBy(() ->
-                            lab.result(beans.client().query(Script.class, "huge", script -> script.items() == null)))
-                    .hasMessageContaining("the function changes the result of items");
             beans.assertStalled("huge", "max body size");
             assertThat(beans.calls).isEmpty();
         }

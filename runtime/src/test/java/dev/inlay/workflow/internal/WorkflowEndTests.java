@@ -31,11 +31,6 @@ class WorkflowEndTests {
         beans.close();
     }
 
-    private void cancel(String id) {
-        lab.result(beans.client().cancel(id));
-        lab.pass(Duration.ofMillis(200));
-    }
-
     @Test
     void theTaskOfALastSignalIsRetriedAndLaterSignalsGoToTheNextRun() {
         beans.deploy(run -> {
@@ -75,7 +70,7 @@ class WorkflowEndTests {
         beans.start("cancelled", "");
 
         beans.signal("signalled", "kept");
-        cancel("cancelled");
+        beans.cancel("cancelled");
 
         assertThat(beans.result("signalled")).isEqualTo("kept");
         assertThatThrownBy(() -> beans.result("cancelled")).hasRootCauseInstanceOf(WorkflowCancellation.class);
@@ -165,8 +160,8 @@ class WorkflowEndTests {
         });
         beans.start("w", "");
 
-        cancel("w");
-        cancel("w");
+        beans.cancel("w");
+        beans.cancel("w");
 
         assertThat(beans.result("w")).isEqualTo("cleaned");
     }

@@ -42,3 +42,23 @@ class Delivery(private val flow: WorkflowContext, private val courier: Courier) 
     @Query
     fun address(): String = address ?: "nowhere"
 }
+
+@Workflow
+class Weighing(private val flow: WorkflowContext, private val courier: Courier) {
+
+    @Run
+    fun run(item: Item): String {
+        var box = "no box"
+        val weight = flow.async<Int> { runBlocking { courier.weigh(item, 2) } * 10 }
+        val packing = flow.async<Unit> {
+            try {
+                flow.uncancellable<Int> { weight.join() }
+            } finally {
+                box = courier.pack(item)
+            }
+        }
+        packing.cancel()
+        packing.join()
+        return "$box of ${weight.join()}"
+    }
+}

@@ -210,6 +210,14 @@ class KotlinApplicationTests(@Autowired private val beans: ApplicationContext) {
     }
 
     @Test
+    fun `the function of a task computes, and its finally block survives a cancellation`() {
+        val workflows = beans.getBean(WorkflowClient::class.java).blocking()
+        workflows.start(Weighing::class.java, "weighing") { it.run(tea) }
+
+        assertThat(workflows.result("weighing", String::class.java)).isEqualTo("a box of tea of 60")
+    }
+
+    @Test
     fun `a suspended call keeps its turn`() {
         val totals = await { List(5) { async { cart("turns").add(tea, 1) } }.awaitAll() }
 

@@ -17,7 +17,6 @@ import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +100,7 @@ final class Actions {
                 .setInlaySkipsQueue(action.getInlaySkipsQueue())
                 .setInlayNeedsNewId(action.getInlayNeedsNewId())
                 .setInstanceId(
-                        action.getInstanceId().isEmpty() ? childId(run.instanceId(), id) : action.getInstanceId());
+                        action.getInstanceId().isEmpty() ? ChildIds.of(run.instanceId(), id) : action.getInstanceId());
         if (action.hasVersion()) {
             event.setVersion(action.getVersion());
         }
@@ -111,11 +110,6 @@ final class Actions {
         return run.start().hasParentTraceContext()
                 ? event.setParentTraceContext(run.start().getParentTraceContext())
                 : event;
-    }
-
-    /** For a child that its parent has given none. */
-    static String childId(String parentId, int taskId) {
-        return String.format(Locale.ROOT, "%s:%04x", parentId, taskId);
     }
 
     private static ExecutionCompletedEvent.Builder end(CompleteWorkflowAction action) {

@@ -42,7 +42,7 @@ public final class Rerun {
             if (event.getEventId() == request.getEventID()) {
                 open.values()
                         .forEach(task -> fork.addInbox(
-                                renamed(task, Actions.childId(request.getNewInstanceID(), task.getEventId()))));
+                                renamed(task, ChildIds.of(request.getNewInstanceID(), task.getEventId()))));
                 return fork.addInbox(target(event, request)).build();
             }
             Integer resolved = Events.resolvedTask(event);
@@ -53,11 +53,26 @@ public final class Rerun {
             if (Events.isTask(event)) {
                 open.put(event.getEventId(), event);
             } else {
-                fork.addHistory(event);
+                fork.addHistory(withUuidsBefore(request.getEventID(), event));
             }
         }
         throw new WorkflowException(
                 Refusal.NOT_FOUND, "does not have history event with ID '" + request.getEventID() + "'", null);
+    }
+
+    /** The step of the task may have drawn UUIDs after it, which the new workflow must not repeat. */
+    private static HistoryEvent withUuidsBefore(int taskId, HistoryEvent event) {
+        List<Integer> places = event.getWorkflowStarted().getInlayNotes().getUuidPlacesList();
+        if (places.isEmpty()) {
+            return event;
+        }
+        HistoryEvent.Builder cut = event.toBuilder();
+        cut.getWorkflowStartedBuilder()
+                .getInlayNotesBuilder()
+                .clearUuidPlaces()
+                .addAllUuidPlaces(
+                        places.stream().filter(place -> place <= taskId).toList());
+        return cut.build();
     }
 
     private static HistoryEvent renamed(HistoryEvent task, String childId) {
@@ -89,7 +104,7 @@ public final class Rerun {
                 event,
                 request.hasNewChildWorkflowInstanceID()
                         ? request.getNewChildWorkflowInstanceID()
-                        : Actions.childId(request.getNewInstanceID(), id))
+                        : ChildIds.of(request.getNewInstanceID(), id))
                 .toBuilder();
         if (event.hasTimerCreated()) {
             task.getTimerCreatedBuilder().setRerunParentInstanceInfo(origin);

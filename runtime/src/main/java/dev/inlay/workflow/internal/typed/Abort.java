@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the code of a workflow where it is, and for good: each later call of that code ends it again, so that nothing has an effect that it does
- * in a {@code catch} or {@code finally}. Only for the thread of the workflow.
+ * in a {@code catch} or {@code finally}. Only for the code of the workflow.
  */
 final class Abort {
 
@@ -24,13 +24,20 @@ final class Abort {
         }
     }
 
-    private @Nullable RuntimeException reason;
+    private volatile @Nullable RuntimeException reason;
+
+    /** Of {@link #counted} alone, because each of thousands of branches gets a few. */
     private int signals;
+
+    private @Nullable Thread counted;
 
     /** Returns what to throw. The first reason counts. */
     Signal raise(RuntimeException cause) {
         if (reason == null) {
             reason = cause;
+        } else if (!Thread.currentThread().equals(counted)) {
+            counted = Thread.currentThread();
+            signals = 0;
         } else if (++signals == MAX_SIGNALS) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
                     .error(

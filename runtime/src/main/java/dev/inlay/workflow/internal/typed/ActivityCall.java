@@ -11,6 +11,7 @@ import dev.inlay.protocol.internal.workflow.TimerOriginActivityRetry;
 import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.workflow.ActivityFailure;
+import dev.inlay.workflow.TaskCancellation;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The attempts of one call of an activity, with the timers between them, as Dapr's SDKs store them. A replay follows the history instead of the
- * settings, so those can be changed. Only for the thread of the workflow.
+ * settings, so those can be changed. Only for the code of the workflow.
  */
-final class ActivityCall {
+final class ActivityCall implements OpenCall.Work {
 
     /** The name of the timer that limits an attempt in another application. In this one, the worker does. */
     private static final String TIMEOUT = "activity timeout";
@@ -53,10 +54,10 @@ final class ActivityCall {
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Consumer<ActivityCall> onStall;
-    private final Consumer<ActivityCall> onEnd;
     private final Outcome outcome = new Outcome();
     private String executionId = "";
     private long jitterSeed;
+    private int taskId;
     private int attempts;
     private int stalledAttempts;
     private long bytes;
@@ -65,17 +66,11 @@ final class ActivityCall {
     private boolean isAbandoned;
     private TaskFailureDetails lastFailure = TaskFailureDetails.getDefaultInstance();
 
-    ActivityCall(
-            Request request,
-            Journal journal,
-            Dispatcher dispatcher,
-            Consumer<ActivityCall> onStall,
-            Consumer<ActivityCall> onEnd) {
+    ActivityCall(Request request, Journal journal, Dispatcher dispatcher, Consumer<ActivityCall> onStall) {
         this.request = request;
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.onStall = onStall;
-        this.onEnd = onEnd;
     }
 
     void begin(Run run) {
@@ -99,7 +94,7 @@ final class ActivityCall {
         if (!request.appId().isEmpty()) {
             action.getRouterBuilder().setTargetAppID(request.appId());
         }
-        int id = dispatcher.begin(action, this::ended);
+        taskId = dispatcher.begin(action, this::ended);
         Duration timeout = request.appId().isEmpty() ? null : request.activity().timeout();
         if (journal.isDecided()
                 ? journal.nextRecorded().getTimerCreated().getName().equals(TIMEOUT)
@@ -108,7 +103,7 @@ final class ActivityCall {
                     .setName(TIMEOUT)
                     .setCreateTimer(TimerOriginCreateTimer.getDefaultInstance());
             timeoutTimer = dispatcher.beginTimer(Objects.requireNonNullElse(timeout, Duration.ZERO), timer, () -> {
-                dispatcher.forget(id);
+                dispatcher.forget(taskId);
                 failed(Events.failure(TimeoutException.class.getName(), "it has not ended within its timeout"));
             });
         }
@@ -120,7 +115,6 @@ final class ActivityCall {
             failed(result.getTaskFailed().getFailureDetails());
         } else {
             outcome.complete(result.getTaskCompleted().getResult().getValue());
-            onEnd.accept(this);
         }
     }
 
@@ -157,16 +151,28 @@ final class ActivityCall {
     private void giveUp() {
         outcome.fail(() -> new ActivityFailure(
                 request.activity().name(), lastFailure.getErrorType(), lastFailure.getErrorMessage()));
-        onEnd.accept(this);
     }
 
     /** No further attempt begins, unless this is a compensation. */
-    void abandon() {
+    @Override
+    public void abandon() {
         isAbandoned = true;
         if (isInBackoff() && !request.isCompensation()) {
             dispatcher.cancelTimer(backoffTimer);
             giveUp();
         }
+    }
+
+    @Override
+    public void skip() {
+        dispatcher.cancelTimer(timeoutTimer);
+        lastFailure = Events.failure(TaskCancellation.class.getName(), OpenCall.SKIPPED);
+        giveUp();
+    }
+
+    @Override
+    public int taskId() {
+        return taskId;
     }
 
     boolean isInBackoff() {
@@ -183,7 +189,8 @@ final class ActivityCall {
                 : null;
     }
 
-    Outcome outcome() {
+    @Override
+    public Outcome outcome() {
         return outcome;
     }
 }

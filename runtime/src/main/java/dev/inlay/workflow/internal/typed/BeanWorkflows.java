@@ -29,8 +29,8 @@ public final class BeanWorkflows {
         BlockContext context = block.context();
         boolean isTest = context.time().scheduler() instanceof ControlledScheduler;
         this.block = block;
-        this.catalog = new Catalog(proxies, context.json());
-        this.executions = new Executions(catalog, threads, !isTest, context.maxBodySize(), context.time());
+        this.catalog = new Catalog(proxies, context.json(), threads);
+        this.executions = new Executions(catalog, !isTest, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
     }
 

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class Catalog {
 
     private final Proxies proxies;
     private final JsonCodec codec;
+    private final Executor threads;
+    private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> activityProxies = new ConcurrentHashMap<>();
 
@@ -37,9 +40,10 @@ final class Catalog {
 
     private record Hosted(WorkflowClass type, Constructor<?> constructor) {}
 
-    Catalog(Proxies proxies, JsonCodec codec) {
+    Catalog(Proxies proxies, JsonCodec codec, Executor threads) {
         this.proxies = proxies;
         this.codec = codec;
+        this.threads = threads;
     }
 
     static void checkAllowsProxy(Class<?> type) {
@@ -147,6 +151,16 @@ final class Catalog {
         } catch (InvocationTargetException e) {
             throw Failures.thrownBy(e);
         }
+    }
+
+    /** For runs and their branches. */
+    Executor threads() {
+        return threads;
+    }
+
+    /** The functions and handlers that have needed a thread of their own. */
+    Set<Object> waitingCode() {
+        return waitingCode;
     }
 
     Proxies proxies() {

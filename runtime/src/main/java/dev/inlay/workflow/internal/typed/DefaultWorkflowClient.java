@@ -43,16 +43,16 @@ import java.lang.annotation.Annotation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.util.function.Tuple2;
 import reactor.util.function.Tuples;
 
@@ -183,12 +183,12 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public <W, R> Mono<R> update(Class<W> type, String id, String updateId, Function<W, @Nullable R> update) {
-        return call(id, workflows -> {
+        Mono<Callable<@Nullable R>> answered = call(id, workflows -> {
             if (updateId.isEmpty() || updateId.length() > MAX_UPDATE_ID) {
                 throw new IllegalArgumentException("the id of an update has " + updateId.length()
                         + " characters (expected: 1 to " + MAX_UPDATE_ID + ")");
             }
-            Recorder.Call call = recordWithResult(type, Update.class, update);
+            Recorder.Call call = record(type, Update.class, update::apply);
             Mono<UpdateReply> reply = existing(workflows, id).mapNotNull(instance -> replyIn(instance, updateId));
             return deliveries
                     .sendAtOnce(id, workflows.raised(id, event(call, updateId)))
@@ -197,31 +197,24 @@ final class DefaultWorkflowClient implements WorkflowClient {
                     .switchIfEmpty(Mono.error(() -> Refusal.RETRY.exception(
                             "the update is stored, but has no reply yet, as when the workflow waits in a queue, or is suspended or stalled: ",
                             null)))
-                    .mapNotNull(found -> {
-                        if (!found.getErrorType().isEmpty()) {
-                            throw new WorkflowFailure(found.getErrorType(), found.getErrorMessage(), null);
-                        }
-                        return resultOf(call, found.getResult());
-                    });
+                    .map(found -> () -> recorder.evaluate(type, update, call, () -> resultOf(found)));
         });
+        return answered.flatMap(result -> Schedulers.isInNonBlockingThread()
+                ? onBlockingThread("the function of an update", id, result)
+                : Mono.fromCallable(result));
     }
 
-    private <W> Recorder.Call recordWithResult(
-            Class<W> type, Class<? extends Annotation> kind, Function<W, ?> function) {
-        List<@Nullable Object> returned = new ArrayList<>(1);
-        Recorder.Call call = record(type, kind, proxy -> returned.add(function.apply(proxy)));
-        if (!Objects.equals(returned.get(0), call.handler().signature().placeholder())) {
-            throw new IllegalArgumentException(
-                    "the function changes the result of " + call.handler().name()
-                            + " (expected: one that returns it as it is, because it only names the method)");
+    private static String resultOf(UpdateReply reply) {
+        if (!reply.getErrorType().isEmpty()) {
+            throw new WorkflowFailure(reply.getErrorType(), reply.getErrorMessage(), null);
         }
-        return call;
+        return reply.getResult();
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
-    }) // The function has returned the result of the method.
-    private <R> @Nullable R resultOf(Recorder.Call call, String json) {
-        return (R) call.handler().signature().readResult(json, catalog.codec());
+    private <R> Mono<R> onBlockingThread(String what, String id, Callable<@Nullable R> code) {
+        return Handoff.fromCaller(
+                        executions.<R>call(what + " of the workflow '" + id + "'", code), time.detachedScheduler())
+                .onErrorMap(RejectedExecutionException.class, error -> CallFailures.of(id, error));
     }
 
     /** Null while one can still come. */
@@ -246,7 +239,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
     @Override
     public <W, R> Mono<R> query(Class<W> type, String id, Function<W, @Nullable R> query) {
         Mono<Tuple2<Recorder.Call, Instance>> read = call(id, workflows -> {
-            Recorder.Call call = recordWithResult(type, Query.class, query);
+            Recorder.Call call = record(type, Query.class, query::apply);
             Mono<Instance> stored = existing(workflows, id);
             return deliveries
                     .read(id, workflows.status(id))
@@ -254,14 +247,10 @@ final class DefaultWorkflowClient implements WorkflowClient {
                     .switchIfEmpty(stored)
                     .map(instance -> Tuples.of(call, instance));
         });
-        return read.flatMap(found -> Handoff.fromCaller(
-                        executions.call(
-                                "a query of the workflow '" + id + "'", () -> ask(found.getT1(), found.getT2())),
-                        time.detachedScheduler())
-                .onErrorMap(
-                        error -> error instanceof StallException || error instanceof RejectedExecutionException,
-                        error -> CallFailures.of(id, error))
-                .mapNotNull(json -> resultOf(found.getT1(), json)));
+        return read.flatMap(found -> onBlockingThread(
+                "a query",
+                id,
+                () -> recorder.evaluate(type, query, found.getT1(), () -> ask(found.getT1(), found.getT2()))));
     }
 
     private static boolean isCaughtUp(Instance instance) {
@@ -276,11 +265,15 @@ final class DefaultWorkflowClient implements WorkflowClient {
             throw CallFailures.of(
                     run.instanceId(), Refusal.wrongName(run.name(), call.type().name()));
         }
-        return Replay.ask(
-                catalog,
-                run,
-                instance.history().events(),
-                code -> code.query(call.handler().signature().method(), call.input()));
+        try {
+            return Replay.ask(
+                    catalog,
+                    run,
+                    instance.history().events(),
+                    code -> code.query(call.handler().signature().method(), call.input()));
+        } catch (StallException stall) {
+            throw CallFailures.of(run.instanceId(), stall);
+        }
     }
 
     @Override

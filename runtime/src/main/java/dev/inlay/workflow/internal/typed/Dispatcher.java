@@ -9,39 +9,27 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the events of a workflow where its code waits, one at a time and on its thread. So the code sees the same order in each replay, however
- * the events were divided into steps. Only for that thread.
+ * Gives the open tasks of a workflow their results, one event at a time. So the code sees the same order in each replay, however the events were
+ * divided into steps. Only for the code of the workflow.
  */
 final class Dispatcher {
 
-    /** What the code that runs may do. */
-    enum Mode {
-        /** The method with {@code @Run}: anything. */
-        RUN,
-        /** A signal or an update: begin tasks, but not wait. */
-        HANDLER,
-        /** A condition, a query or the code of {@code once}: nothing. */
-        READ
-    }
-
     private final Journal journal;
     private final Abort abort;
-    private final Consumer<HistoryEvent> onRaised;
     private final Runnable awaitEvents;
     private final Map<Integer, Consumer<HistoryEvent>> open = new HashMap<>();
-    private Mode mode = Mode.RUN;
+    private boolean isReadOnly;
 
     /** @param awaitEvents returns when the journal has more */
-    Dispatcher(Journal journal, Abort abort, Consumer<HistoryEvent> onRaised, Runnable awaitEvents) {
+    Dispatcher(Journal journal, Abort abort, Runnable awaitEvents) {
         this.journal = journal;
         this.abort = abort;
-        this.onRaised = onRaised;
         this.awaitEvents = awaitEvents;
     }
 
@@ -81,49 +69,38 @@ final class Dispatcher {
         return event;
     }
 
-    void waitUntil(BooleanSupplier condition) {
-        checkMayWait();
-        while (!in(Mode.READ, condition::getAsBoolean)) {
-            HistoryEvent event = nextEvent();
-            Integer task = Events.resolvedTask(event);
-            if (task == null) {
-                onRaised.accept(event);
-            } else {
-                journal.checkIsBegun(task);
-                Consumer<HistoryEvent> waiting = open.remove(task);
-                if (waiting != null) {
-                    waiting.accept(event);
-                }
-            }
+    void resolve(HistoryEvent result) {
+        int task = Objects.requireNonNull(Events.resolvedTask(result));
+        journal.checkIsBegun(task);
+        Consumer<HistoryEvent> waiting = open.remove(task);
+        if (waiting != null) {
+            waiting.accept(result);
         }
     }
 
-    <T extends @Nullable Object> T in(Mode inner, Supplier<T> code) {
-        Mode outer = mode;
-        mode = inner;
+    boolean hasOpenTasks() {
+        return !open.isEmpty();
+    }
+
+    /** For a condition, a query or the code of {@code once}, which may take no step. */
+    <T extends @Nullable Object> T readOnly(Supplier<T> code) {
+        boolean outer = isReadOnly;
+        isReadOnly = true;
         try {
             return code.get();
         } finally {
-            mode = outer;
+            isReadOnly = outer;
             abort.check();
         }
     }
 
-    boolean mayWait() {
-        return mode == Mode.RUN;
-    }
-
-    void checkMayWait() {
-        checkMayChange();
-        if (!mayWait()) {
-            throw abort.misuse(
-                    "waits in a @Signal or @Update method (cure: set a field there, and wait in the @Run method; or use WorkflowContext.async)");
-        }
+    boolean isReadOnly() {
+        return isReadOnly;
     }
 
     void checkMayChange() {
         abort.check();
-        if (mode == Mode.READ) {
+        if (isReadOnly) {
             throw abort.misuse(
                     "takes a step in a condition, a @Query method or WorkflowContext.once (cure: only read fields there)");
         }

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -30,8 +29,8 @@ final class Execution implements Interpreter.Engine {
     /** Is told when the code waits, before the engine has the step. */
     interface Parking {
 
-        /** @param isBusy see {@link Interpreter.Engine#exchange} */
-        void park(Execution execution, boolean isBusy);
+        /** For the parameters, see {@link Interpreter.Engine#exchange} */
+        void park(Execution execution, boolean isBusy, int threads);
     }
 
     /** @param stored what the history has gained since the last step */
@@ -39,7 +38,6 @@ final class Execution implements Interpreter.Engine {
 
     private final Catalog catalog;
     private final Run run;
-    private final Executor threads;
     private final Parking parking;
 
     /** Empty for the end. */
@@ -59,10 +57,9 @@ final class Execution implements Interpreter.Engine {
     private @Nullable Thread inCode;
     private boolean isStopped;
 
-    Execution(Catalog catalog, Run run, Executor threads, Parking parking) {
+    Execution(Catalog catalog, Run run, Parking parking) {
         this.catalog = catalog;
         this.run = run;
-        this.threads = threads;
         this.parking = parking;
     }
 
@@ -92,7 +89,7 @@ final class Execution implements Interpreter.Engine {
         return Mono.create(reply -> {
             requests.add(Optional.of(new Request(stored, episode.added(), reply)));
             if (isFirst) {
-                threads.execute(this::work);
+                catalog.threads().execute(this::work);
             }
         });
     }
@@ -130,15 +127,11 @@ final class Execution implements Interpreter.Engine {
 
     private WorkflowResponse interpret() {
         while (true) {
-            try {
-                return new Interpreter(
-                                catalog,
-                                run,
-                                history,
-                                Objects.requireNonNull(current).added(),
-                                rejected,
-                                this)
-                        .run();
+            try (Interpreter code = new Interpreter(
+                    catalog, run, history, Objects.requireNonNull(current).added(), rejected, this)) {
+                return code.run();
+            } catch (Branches.Restart again) {
+                // The catalog now knows that the branch needs a thread.
             } catch (Messages.Rejection update) {
                 rejected.put(update.place, update.reply);
             }
@@ -146,9 +139,9 @@ final class Execution implements Interpreter.Engine {
     }
 
     @Override
-    public List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy) {
+    public List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy, int threads) {
         Optional<MonoSink<WorkflowResponse>> waiting = leaveCode();
-        parking.park(this, isBusy);
+        parking.park(this, isBusy, threads);
         waiting.ifPresent(reply -> reply.success(step));
         return awaitRequest().added();
     }

@@ -9,9 +9,9 @@ import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.StallException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -32,8 +32,10 @@ final class Executions {
     /** Those that wait for a signal or a timer, which may take days. */
     private static final int MAX_IDLE = 32;
 
+    /** Of the branches of all those workflows, unless one alone has more. */
+    private static final int MAX_BRANCH_THREADS = 2_000;
+
     private final Catalog catalog;
-    private final Executor threads;
     private final boolean keepsThreads;
     private final int maxBytes;
     private final TimeSource time;
@@ -45,15 +47,16 @@ final class Executions {
     // Guarded by this. The oldest first.
     private final Map<String, Execution> busy = new LinkedHashMap<>();
     private final Map<String, Execution> idle = new LinkedHashMap<>();
+    private final Map<String, Integer> branchThreads = new LinkedHashMap<>();
+    private int allBranchThreads;
     private boolean isClosed;
 
     /**
      * @param keepsThreads otherwise each step begins with a replay, which shows code that is not deterministic
      * @param maxBytes of what one step stores
      */
-    Executions(Catalog catalog, Executor threads, boolean keepsThreads, int maxBytes, TimeSource time) {
+    Executions(Catalog catalog, boolean keepsThreads, int maxBytes, TimeSource time) {
         this.catalog = catalog;
-        this.threads = threads;
         this.keepsThreads = keepsThreads;
         this.maxBytes = maxBytes;
         this.time = time;
@@ -84,7 +87,7 @@ final class Executions {
         } else if (parked != null) {
             parked.stop();
         }
-        return new Execution(catalog, episode.run(), threads, this::park);
+        return new Execution(catalog, episode.run(), this::park);
     }
 
     private WorkflowResponse checkSize(WorkflowResponse step) {
@@ -99,19 +102,20 @@ final class Executions {
     }
 
     /** Runs code that needs no step, such as a query, on one of the threads. */
-    <T> Mono<T> call(String description, Callable<T> code) {
-        Mono<Object> call = InterruptibleCall.on(Schedulers.fromExecutor(threads), code::call);
+    <T> Mono<T> call(String description, Callable<@Nullable T> code) {
+        Mono<Object> call = InterruptibleCall.on(Schedulers.fromExecutor(catalog.threads()), code::call);
         @SuppressWarnings("unchecked")
         Mono<T> typed = (Mono<T>) call;
         return time.track(() -> description, queries.run(0, typed));
     }
 
     private synchronized @Nullable Execution remove(String instanceId) {
+        allBranchThreads -= Objects.requireNonNullElse(branchThreads.remove(instanceId), 0);
         Execution found = busy.remove(instanceId);
         return found == null ? idle.remove(instanceId) : found;
     }
 
-    private synchronized void park(Execution execution, boolean isBusy) {
+    private synchronized void park(Execution execution, boolean isBusy, int threads) {
         if (!keepsThreads || isClosed || execution.isStopped()) {
             execution.stop();
             return;
@@ -121,6 +125,13 @@ final class Executions {
         parked.put(execution.instanceId(), execution);
         if (parked.size() > (isBusy ? MAX_BUSY : MAX_IDLE)) {
             evict(parked.keySet().iterator().next());
+        }
+        if (threads > 0) {
+            branchThreads.put(execution.instanceId(), threads);
+            allBranchThreads += threads;
+        }
+        while (allBranchThreads > MAX_BRANCH_THREADS && branchThreads.size() > 1) {
+            evict(branchThreads.keySet().iterator().next());
         }
     }
 

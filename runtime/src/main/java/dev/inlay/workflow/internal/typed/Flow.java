@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,37 +48,26 @@ final class Flow implements WorkflowContext {
     private final Dispatcher dispatcher;
     private final Tasks tasks;
     private final Abort abort;
+    private final Branches branches;
+    private final Cancellation cancellation;
+    private final RunParts parts;
     private final Map<String, Boolean> patches = new HashMap<>();
     private final Map<String, String> tags;
     private int uuids;
 
     private boolean isContinuing;
 
-    /** The calls that the argument of {@link #async} has made; null outside of it. */
-    private @Nullable List<Call> begun;
-
-    /** @param placeholder what the proxy has returned */
-    private record Call(
-            Outcome outcome,
-            Signature signature,
-            Function<String, @Nullable Object> reader,
-            @Nullable Object placeholder) {}
-
-    Flow(
-            Run run,
-            WorkflowClass type,
-            Catalog catalog,
-            Journal journal,
-            Dispatcher dispatcher,
-            Tasks tasks,
-            Abort abort) {
+    Flow(Run run, Catalog catalog, RunParts parts) {
         this.run = run;
-        this.type = type;
         this.catalog = catalog;
-        this.journal = journal;
-        this.dispatcher = dispatcher;
-        this.tasks = tasks;
-        this.abort = abort;
+        this.parts = parts;
+        this.type = parts.type();
+        this.journal = parts.journal();
+        this.dispatcher = parts.dispatcher();
+        this.tasks = parts.tasks();
+        this.abort = parts.abort();
+        this.branches = parts.branches();
+        this.cancellation = parts.cancellation();
         this.tags = new HashMap<>(run.start().getTagsMap());
     }
 
@@ -98,20 +89,20 @@ final class Flow implements WorkflowContext {
                 "the code of a workflow has left its thread, and so its order (cure: WorkflowContext.async instead of threads, futures and parallel streams)");
     }
 
-    private void checkThread() {
+    void checkThread() {
         if (!equals(CURRENT.get())) {
             throw onAnotherThread();
         }
     }
 
-    private void beforeChange() {
+    void beforeChange() {
         checkThread();
         dispatcher.checkMayChange();
     }
 
     private void beforeStep() {
         beforeChange();
-        tasks.throwIfInterrupted();
+        cancellation.throwIfInterrupted();
     }
 
     Abort.Signal misuse(String what) {
@@ -140,11 +131,16 @@ final class Flow implements WorkflowContext {
             String what,
             Signature signature,
             @Nullable Object @Nullable [] arguments,
-            Function<String, Outcome> begin) {
-        beforeStep();
+            Function<String, OpenCall.Work> begin) {
+        beforeChange();
+        Branch branch = branches.current();
+        CallStack stack = CallStack.ofProxy(signature.method());
+        boolean isProtected = cancellation.isProtected(stack);
+        cancellation.throwIfInterrupted(isProtected, null);
         int id = journal.nextId();
-        Outcome outcome = begin.apply(
-                write("an argument for " + what, () -> signature.writeArguments(arguments, catalog.codec())));
+        String input = write("an argument for " + what, () -> signature.writeArguments(arguments, catalog.codec()));
+        OpenCall call = new OpenCall(id, branch, isProtected, begin.apply(input));
+        branches.add(call);
         Function<String, @Nullable Object> reader = json -> {
             try {
                 return signature.readResult(json, catalog.codec());
@@ -153,51 +149,20 @@ final class Flow implements WorkflowContext {
                         "the result of step " + id + ", " + what + ", does not fit its type: " + e.getMessage());
             }
         };
-        if (begun == null) {
-            return signature.wrap(new Joinable<>(outcome, false, reader).join());
+        // In an uncancellable block, the stack ends at that block and not at the function.
+        ResultUse use = branch.kind == Branch.Kind.ASYNC && branch.uncancellable == 0
+                ? parts.version().useOfResult(stack)
+                : ResultUse.OTHER;
+        if (use != ResultUse.OTHER) {
+            Object placeholder = signature.placeholder();
+            branch.tailCalls.add(new Branch.TailCall(call, signature, reader, use, placeholder));
+            return placeholder;
         }
-        Call call = new Call(outcome, signature, reader, signature.placeholder());
-        begun.add(call);
-        return call.placeholder();
-    }
-
-    private final class Joinable<T extends @Nullable Object> implements Task<T> {
-
-        private final Outcome outcome;
-        private final boolean isTimer;
-        private final Function<String, T> reader;
-
-        Joinable(Outcome outcome, boolean isTimer, Function<String, T> reader) {
-            this.outcome = outcome;
-            this.isTimer = isTimer;
-            this.reader = reader;
+        branches.waitFor(call.outcome());
+        if (call.outcome().hasFailed()) {
+            cancellation.throwIfInterrupted(isProtected, call.outcome());
         }
-
-        /** A cancellation waits for work that is under way, so that the code knows whether it was done. */
-        void awaitEnd() {
-            if (isTimer) {
-                tasks.waitUnlessInterrupted(outcome::isDone);
-            } else {
-                dispatcher.waitUntil(outcome::isDone);
-            }
-        }
-
-        @Override
-        public T join() {
-            checkThread();
-            if (!outcome.isDone()) {
-                awaitEnd();
-            }
-            if (!outcome.isDone() || outcome.hasFailed()) {
-                tasks.throwIfInterrupted();
-            }
-            return reader.apply(outcome.json());
-        }
-
-        @Override
-        public boolean isDone() {
-            return outcome.isDone();
-        }
+        return signature.wrap(reader.apply(call.outcome().json()));
     }
 
     @Override
@@ -213,7 +178,9 @@ final class Flow implements WorkflowContext {
     @Override
     public UUID uuid() {
         beforeChange();
-        return UUID.nameUUIDFromBytes((run.executionId() + "/uuid/" + uuids++).getBytes(StandardCharsets.UTF_8));
+        return UUID.nameUUIDFromBytes(
+                (run.executionId() + "/uuid/" + uuids++ + parts.version().nextUuidSalt(run))
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -222,9 +189,7 @@ final class Flow implements WorkflowContext {
         beforeChange();
         String json = journal.once(() -> {
             try {
-                return new String(
-                        catalog.codec().encode(dispatcher.in(Dispatcher.Mode.READ, code), valueType),
-                        StandardCharsets.UTF_8);
+                return new String(catalog.codec().encode(dispatcher.readOnly(code), valueType), StandardCharsets.UTF_8);
             } catch (RuntimeException e) {
                 // A replay would not see the exception.
                 throw misuse(
@@ -250,77 +215,73 @@ final class Flow implements WorkflowContext {
 
     @Override
     public Task<@Nullable Void> timer(Duration duration) {
-        beforeStep();
-        Outcome fired = new Outcome();
-        tasks.timer(duration, fired);
-        return new Joinable<@Nullable Void>(fired, true, json -> null);
+        beforeChange();
+        if (!branches.current().isLate) {
+            cancellation.throwIfInterrupted();
+        }
+        return new TimerTask(this, parts, duration);
     }
 
     @Override
     public void await(BooleanSupplier condition) {
         beforeStep();
         checkIsNotContinuing();
-        tasks.waitUnlessInterrupted(condition);
-        tasks.throwIfInterrupted();
+        cancellation.waitUnlessInterrupted(condition);
+        afterWait(condition);
+    }
+
+    /** An update can still report what the {@code @Run} method has set just before it has failed. */
+    private void afterWait(BooleanSupplier condition) {
+        Branch branch = branches.current();
+        if (branch.isInterrupted()
+                && !(branch.kind == Branch.Kind.HANDLER && dispatcher.readOnly(condition::getAsBoolean))) {
+            cancellation.throwIfInterrupted();
+        }
     }
 
     @Override
     public boolean await(Duration timeout, BooleanSupplier condition) {
         beforeStep();
-        dispatcher.checkMayWait();
+        branches.checkMayWait();
         checkIsNotContinuing();
-        if (dispatcher.in(Dispatcher.Mode.READ, condition::getAsBoolean)) {
+        if (dispatcher.readOnly(condition::getAsBoolean)) {
             return true;
         }
         Outcome fired = new Outcome();
         int timer = tasks.timer(timeout, fired);
-        tasks.waitUnlessInterrupted(() -> fired.isDone() || condition.getAsBoolean());
+        cancellation.waitUnlessInterrupted(() -> fired.isDone() || condition.getAsBoolean());
         dispatcher.cancelTimer(timer);
-        tasks.throwIfInterrupted();
+        afterWait(condition);
         return !fired.isDone();
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The call returns the result of its proxy.
     public <T extends @Nullable Object> Task<T> async(Supplier<T> code) {
-        List<T> returned = new ArrayList<>(1);
-        Call call = begin(() -> returned.add(code.get()));
-        Signature signature = call.signature();
-        if (Objects.equals(returned.get(0), call.placeholder())
-                || (!signature.hasResult() && returned.get(0) != null)) {
-            return (Task<T>) new Joinable<>(call.outcome(), false, call.reader().andThen(signature::wrap));
-        } else if (returned.get(0) == null && signature.style() != Signature.Style.PLAIN) {
-            // The code has unwrapped a Mono or a future.
-            return (Task<T>) new Joinable<>(call.outcome(), false, call.reader());
-        }
-        throw misuse(
-                "changes the result of a call in WorkflowContext.async (cure: return it as it is, and use Task.join for its value)");
+        beforeChange();
+        return new AsyncTask<T>(this, parts, code.getClass()).start(code, true);
     }
 
     @Override
     public Task<@Nullable Void> async(Runnable code) {
-        return new Joinable<@Nullable Void>(begin(code).outcome(), false, json -> null);
+        beforeChange();
+        return new AsyncTask<@Nullable Void>(this, parts, code.getClass())
+                .start(
+                        () -> {
+                            code.run();
+                            return null;
+                        },
+                        false);
     }
 
-    private Call begin(Runnable code) {
-        beforeStep();
-        List<Call> outer = begun;
-        List<Call> own = new ArrayList<>(1);
-        begun = own;
-        try {
-            dispatcher.in(Dispatcher.Mode.HANDLER, () -> {
-                code.run();
-                return own;
-            });
-        } finally {
-            begun = outer;
-        }
-        if (own.size() != 1) {
-            throw misuse(
-                    "makes " + own.size()
-                            + " calls in WorkflowContext.async (expected: one call of an activity or a child; several steps need a child workflow)");
-        }
-        return own.get(0);
+    @Override
+    public <T extends @Nullable Object> T uncancellable(Supplier<T> code) {
+        beforeChange();
+        return cancellation.uncancellable(code);
+    }
+
+    @Override
+    public boolean hasRunningHandlers() {
+        return branches.hasOpenMessages();
     }
 
     @Override
@@ -344,11 +305,18 @@ final class Flow implements WorkflowContext {
         }
         await(() -> some.stream().anyMatch(Task::isDone));
         for (Task<?> task : some) {
-            if (task instanceof Joinable<?> own) {
-                tasks.release(own.outcome);
+            if (task instanceof AsyncTask<?> own) {
+                own.release();
             }
         }
-        return some.stream().filter(Task::isDone).findFirst().orElseThrow();
+        List<T> ended = some.stream().filter(Task::isDone).toList();
+        return parts.version()
+                .winner(
+                        ended.get(0),
+                        Collections.min(
+                                ended,
+                                Comparator.comparingLong(task ->
+                                        task instanceof Joinable<?> own ? own.outcome.rank() : Long.MAX_VALUE)));
     }
 
     @Override
@@ -382,22 +350,30 @@ final class Flow implements WorkflowContext {
     @Override
     public void onFailure(Runnable compensation) {
         beforeChange();
-        tasks.onFailure(compensation);
+        parts.end().onFailure(compensation);
     }
 
     @Override
     public void compensate() {
-        checkThread();
-        dispatcher.checkMayWait();
-        if (tasks.hasCompensations()) {
-            unwind();
+        checkIsInRunMethod("compensate");
+        if (parts.end().hasCompensations()) {
+            unwind(false);
+        }
+    }
+
+    private void checkIsInRunMethod(String method) {
+        beforeChange();
+        if (branches.current().kind != Branch.Kind.RUN) {
+            throw misuse(
+                    "calls WorkflowContext." + method
+                            + " in a signal, an update or a function of WorkflowContext.async (cure: call it in the @Run method)");
         }
     }
 
     /** Stops the work that is under way, and runs the compensations. */
-    void unwind() {
+    private void unwind(boolean endsRun) {
         try {
-            tasks.unwind();
+            parts.end().unwind(endsRun);
         } catch (RuntimeException e) {
             // It must not be skipped.
             throw misuse("has thrown " + e + " in a compensation (cure: catch it there, or terminate the workflow)");
@@ -444,9 +420,13 @@ final class Flow implements WorkflowContext {
     @Override
     @SuppressWarnings("TypeParameterUnusedInFormals")
     public <T> T continueAsNew(@Nullable Object @Nullable ... given) {
+        checkIsInRunMethod("continueAsNew");
         beforeStep();
-        dispatcher.checkMayWait();
         checkIsNotContinuing();
+        if (branches.hasSuspendedHandlers()) {
+            throw misuse(
+                    "continues as new while a signal or update method is waiting, whose changes would be lost (cure: before that, flow.await(() -> !flow.hasRunningHandlers()))");
+        }
         @Nullable Object[] arguments = given == null ? new Object[1] : given;
         // The next run has the highest version.
         Signature next = Objects.requireNonNull(catalog.find(type.name(), "")).run();
@@ -467,7 +447,7 @@ final class Flow implements WorkflowContext {
     }
 
     void checkIsNotContinuing() {
-        if (isContinuing) {
+        if (isContinuing && branches.current().kind == Branch.Kind.RUN) {
             throw misuse(
                     "goes on after WorkflowContext.continueAsNew (cure: do not catch its Error, as by catch (Throwable) or runCatching; a finally block can only call activities)");
         }
@@ -476,6 +456,6 @@ final class Flow implements WorkflowContext {
     /** The run has failed, also if it was about to continue as new. */
     void fail() {
         isContinuing = false;
-        unwind();
+        unwind(true);
     }
 }

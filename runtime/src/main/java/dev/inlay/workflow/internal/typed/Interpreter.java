@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
 
 /** Runs the code of one run of a workflow on the thread of its caller: first on the history, then on each further step. It has no clock, and no input or output. */
-final class Interpreter {
+final class Interpreter implements AutoCloseable {
 
     /** Who has the further events. */
     interface Engine {
@@ -30,8 +30,9 @@ final class Interpreter {
          * The code waits. Returns the events of the next step, when this one is stored. An exception ends the code.
          *
          * @param isBusy whether an activity is running, so that they will probably come soon
+         * @param threads those of the waiting branches
          */
-        List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy);
+        List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy, int threads);
     }
 
     private final Run run;
@@ -41,7 +42,10 @@ final class Interpreter {
     private final Abort abort = new Abort();
     private final Journal journal;
     private final Dispatcher dispatcher;
+    private final Branches branches;
     private final Tasks tasks;
+    private final Cancellation cancellation;
+    private final RunEnd runEnd;
     private final Messages messages;
     private final Flow flow;
     private final QueueEntry queue;
@@ -77,16 +81,38 @@ final class Interpreter {
         this.engine = engine;
         this.type = found;
         this.journal = new Journal(recording, abort);
-        this.dispatcher = new Dispatcher(journal, abort, this::raised, this::awaitEvents);
-        this.tasks = new Tasks(run, journal, dispatcher);
-        this.messages = new Messages(run, type, catalog.codec(), journal, recording, abort, rejected);
-        this.flow = new Flow(run, type, catalog, journal, dispatcher, tasks, abort);
-        this.queue = new QueueEntry(run, type.queue(), catalog.queueOf(type), journal, tasks, catalog.codec());
+        ExecutorVersion version = new ExecutorVersion(recording, journal, abort);
+        this.dispatcher = new Dispatcher(journal, abort, this::awaitEvents);
+        this.branches =
+                new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), this::raised);
+        this.tasks = new Tasks(run, journal, dispatcher, branches);
+        this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
+        this.runEnd = new RunEnd(run, journal, branches, cancellation, version);
+        RunParts parts = new RunParts(type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd);
+        this.messages = new Messages(run, parts, catalog.codec(), recording, rejected);
+        this.flow = new Flow(run, catalog, parts);
+        this.queue = new QueueEntry(run, type.queue(), catalog.queueOf(type), parts, catalog.codec());
         journal.add(added);
     }
 
+    private void onNewThread(Runnable branch) {
+        try {
+            catalog.threads().execute(() -> {
+                Flow.bind(flow);
+                try {
+                    branch.run();
+                } finally {
+                    Flow.bind(null);
+                }
+            });
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // The step is retried, and the code must not see this.
+            throw abort.raise(new IllegalStateException("there is no thread for a branch of the workflow", e));
+        }
+    }
+
     /**
-     * Returns the last step. Throws a {@link StallException}, a {@link Messages.Rejection}, or what the engine has thrown.
+     * Returns the last step. Throws a {@link StallException}, a {@link Messages.Rejection}, a {@link Branches.Restart}, or what the engine has thrown.
      */
     WorkflowResponse run() {
         Flow.bind(flow);
@@ -109,7 +135,8 @@ final class Interpreter {
 
     private CompleteWorkflowAction.Builder outcome() throws Exception {
         try {
-            workflow = dispatcher.in(Dispatcher.Mode.READ, this::create);
+            workflow = dispatcher.readOnly(this::create);
+            branches.setWorkflow(workflow);
             HistoryEvent start = dispatcher.nextEvent();
             queue.enter();
             return invoke(start.getExecutionStarted().getInput().getValue());
@@ -130,16 +157,24 @@ final class Interpreter {
             Object result = type.run().invoke(Objects.requireNonNull(workflow), arguments(input));
             flow.checkIsNotContinuing();
             String json = type.run().writeResult(result, catalog.codec());
-            tasks.finish();
+            runEnd.finish(() -> {});
             return end(OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED, json);
         } catch (Flow.Continuation next) {
-            tasks.finish();
-            tasks.throwIfInterrupted();
+            runEnd.finish(this::checkCanContinue);
+            cancellation.throwIfInterrupted();
             List<UpdateReply> replies = messages.lastReplies();
             journal.notes().clearReplies().addAllReplies(replies).putAllTags(flow.tags());
             return end(OrchestrationStatus.ORCHESTRATION_STATUS_CONTINUED_AS_NEW, next.input)
                     .addAllCarryoverEvents(forNextRun)
                     .addAllCarryoverEvents(journal.unseen());
+        }
+    }
+
+    /** Signals go to the next run by now, so only a task can end the wait of a branch. */
+    private void checkCanContinue() {
+        if (!dispatcher.hasOpenTasks() && !branches.hasOpenMessages()) {
+            throw abort.misuse(
+                    "continues as new while a function of WorkflowContext.async waits for a condition (cure: join or cancel its task before that)");
         }
     }
 
@@ -170,18 +205,15 @@ final class Interpreter {
     private void raised(HistoryEvent event) {
         if (queue.takes(event)) {
             return;
-        } else if (flow.isContinuing() && !event.getEventRaised().getName().equals(Messages.CANCEL)) {
+        } else if (flow.isContinuing() && !Messages.isCancellation(event)) {
             forNextRun.add(event);
             return;
         }
-        Object target = Objects.requireNonNull(workflow);
-        dispatcher.in(Dispatcher.Mode.HANDLER, () -> {
-            messages.deliver(event.getEventRaised(), target, tasks);
-            return event;
-        });
+        messages.deliver(event.getEventRaised(), Objects.requireNonNull(workflow));
     }
 
     private void awaitEvents() {
+        cancellation.beforeCommit();
         String stall = tasks.stall();
         if (stall != null) {
             journal.notes().setStall(stall);
@@ -189,12 +221,17 @@ final class Interpreter {
         // The engine goes on with other work on this thread.
         Flow.bind(null);
         try {
-            journal.add(engine.exchange(journal.takeResponse(type.version()), tasks.isBusy()));
+            journal.add(engine.exchange(journal.takeResponse(type.version()), tasks.isBusy(), branches.threads()));
         } catch (RuntimeException e) {
             throw abort.raise(e);
         } finally {
             Flow.bind(flow);
         }
+    }
+
+    @Override
+    public void close() {
+        branches.close();
     }
 
     /** While the code waits, or after its end. Returns JSON, and throws what the method throws. */
@@ -210,7 +247,7 @@ final class Interpreter {
         Signature signature = handler.signature();
         Flow.bind(flow);
         try {
-            return dispatcher.in(Dispatcher.Mode.READ, () -> {
+            return dispatcher.readOnly(() -> {
                 try {
                     Object result = signature.invoke(
                             Objects.requireNonNull(workflow), signature.readArguments(arguments, catalog.codec()));

@@ -1,8 +1,10 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
+import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.StepNotes;
+import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Events;
@@ -18,9 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the code of a workflow its events in order. While it replays, it compares what the code asks for with the history; afterwards it
- * collects that for the next commit. Only for the thread of the workflow.
+ * collects that for the next commit. Only for the code of the workflow.
  */
 final class Journal {
+
+    /** The name of the cancelled timer that stands for a withdrawn task, so that the later tasks keep their ids. */
+    private static final String WITHDRAWN = "cancelled before it began";
 
     private final Recording recording;
     private final Abort abort;
@@ -31,6 +36,8 @@ final class Journal {
 
     /** Those of the steps so far. */
     private final Set<String> reachedPatches = new HashSet<>();
+
+    private final Set<Integer> withdrawn = new HashSet<>();
 
     private WorkflowResponse.Builder response = WorkflowResponse.newBuilder();
     private Instant now = Instant.EPOCH;
@@ -82,6 +89,8 @@ final class Journal {
         HistoryEvent left = recording.tasks.get(nextId);
         if (left != null) {
             throw differs(left, deed);
+        } else if (!recording.uuids.isEmpty() && !recording.isCut) {
+            throw uuidDiffers();
         } else if (!recording.values.isEmpty()) {
             throw abort.mismatch("the history has a value of WorkflowContext.once that the code does not ask for");
         }
@@ -146,6 +155,8 @@ final class Journal {
         if (task == null) {
             throw abort.mismatch("the code takes " + describe(action.hasCreateTimer(), activity, child) + " as step "
                     + nextId + ", where the history has none");
+        } else if (!action.hasCreateTimer() && task.getTimerCreated().getName().equals(WITHDRAWN)) {
+            withdrawn.add(nextId);
         } else if (task.hasTimerCreated() != action.hasCreateTimer()
                 || !task.getTaskScheduled().getName().equals(activity)
                 || !task.getChildWorkflowInstanceCreated().getName().equals(child)) {
@@ -157,6 +168,47 @@ final class Journal {
         if (!isDecided()) {
             notes().addCancelledTimers(id);
         }
+    }
+
+    /** Takes an activity or a child back if it is not stored yet. Returns whether it never begins. */
+    boolean withdraw(int id) {
+        int index = response.getActionsCount() - (nextId - id);
+        if (index >= 0 && withdrawn.add(id)) {
+            response.setActions(
+                    index,
+                    WorkflowAction.newBuilder()
+                            .setId(id)
+                            .setCreateTimer(CreateTimerAction.newBuilder()
+                                    .setName(WITHDRAWN)
+                                    .setFireAt(Events.timestamp(now))
+                                    .setCreateTimer(TimerOriginCreateTimer.getDefaultInstance())));
+            notes().addCancelledTimers(id);
+        }
+        return withdrawn.contains(id);
+    }
+
+    /** Whether a cancellation waits for the end of a suspension. */
+    boolean holdsCancellation() {
+        return isSuspended && held.stream().anyMatch(Messages::isCancellation);
+    }
+
+    /** Records a call of {@code uuid}, because an added or removed one would change all later results. Returns the salt that it has had. */
+    String uuid(String salt) {
+        Recording.UuidCall recorded = recording.uuids.peek();
+        if (recorded == null && !isDecided()) {
+            notes().addUuidPlaces(nextId).setUuidSalt(salt);
+            return salt;
+        } else if (recorded == null || recorded.place() != nextId) {
+            throw uuidDiffers();
+        }
+        return recording.uuids.remove().salt();
+    }
+
+    private Abort.Signal uuidDiffers() {
+        Recording.UuidCall recorded = recording.uuids.peek();
+        return abort.mismatch("the calls of WorkflowContext.uuid before step "
+                + (recorded == null ? nextId : Math.min(nextId, recorded.place()))
+                + " differ from those in the history");
     }
 
     /** @param code returns JSON */
@@ -217,6 +269,9 @@ final class Journal {
             if (response.getActionsCount() == 0) {
                 notes().setHasNoTasks(true);
             }
+        }
+        if (!recording.hasFirstExecutor) {
+            notes().setExecutorVersion(ExecutorVersion.CURRENT);
         }
         WorkflowResponse taken = response.build();
         response = WorkflowResponse.newBuilder();

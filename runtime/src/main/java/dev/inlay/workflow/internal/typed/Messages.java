@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.WorkflowFailure;
@@ -15,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Passes raised events to the signal and update methods of a workflow. Only for the thread of the workflow. */
+/** Passes raised events to the signal and update methods of a workflow. Only for the code of the workflow. */
 final class Messages {
 
     /** The name of the event that cancels a workflow. */
@@ -45,30 +46,29 @@ final class Messages {
     private final Journal journal;
     private final Recording recording;
     private final Abort abort;
+    private final RunParts parts;
     private final Map<Integer, UpdateReply> rejected;
     private final Set<String> updateIds = new HashSet<>();
     private int nextPlace;
 
     /** @param rejected what earlier tries of this step have found, by the places of the events */
-    Messages(
-            Run run,
-            WorkflowClass type,
-            JsonCodec codec,
-            Journal journal,
-            Recording recording,
-            Abort abort,
-            Map<Integer, UpdateReply> rejected) {
+    Messages(Run run, RunParts parts, JsonCodec codec, Recording recording, Map<Integer, UpdateReply> rejected) {
         this.run = run;
-        this.type = type;
+        this.parts = parts;
+        this.type = parts.type();
         this.codec = codec;
-        this.journal = journal;
+        this.journal = parts.journal();
         this.recording = recording;
-        this.abort = abort;
+        this.abort = parts.abort();
         this.rejected = rejected;
         run.start().getInlayNotes().getRepliesList().forEach(reply -> updateIds.add(reply.getId()));
     }
 
-    void deliver(EventRaisedEvent event, Object workflow, Tasks tasks) {
+    static boolean isCancellation(HistoryEvent event) {
+        return event.getEventRaised().getName().equals(CANCEL);
+    }
+
+    void deliver(EventRaisedEvent event, Object workflow) {
         int place = nextPlace++;
         String updateId = event.getInlayCall().getUpdateId();
         boolean isRepetition = !updateId.isEmpty() && !updateIds.add(updateId);
@@ -81,7 +81,7 @@ final class Messages {
             journal.notes().addSkippedEvents(place);
             reply(rejection);
         } else if (event.getName().equals(CANCEL)) {
-            tasks.cancel();
+            parts.cancellation().cancelWorkflow();
         } else if (handler == null) {
             refuse(event, place, "has no method");
         } else if (!event.hasInlayCall()
@@ -96,12 +96,10 @@ final class Messages {
                 refuse(event, place, "does not fit the parameters of its method: " + e.getMessage());
                 return;
             }
-            try {
-                call(handler, workflow, arguments, updateId, place);
-            } catch (WorkflowFailure failure) {
-                // Thrown here, it would come out of a call whose activity is still running, or out of a compensation.
-                tasks.interrupt(() -> failure);
-            }
+            Branches branches = parts.branches();
+            Branch branch = new Branch(Branch.Kind.HANDLER, branches.root, handler, false);
+            parts.cancellation().passOnTo(branch);
+            branches.start(branch, () -> call(handler, workflow, arguments, updateId, place));
         }
     }
 
@@ -119,16 +117,35 @@ final class Messages {
 
     private void call(
             WorkflowClass.Handler handler, Object workflow, @Nullable Object[] arguments, String updateId, int place) {
+        Branch branch = parts.branches().current();
         try {
             String result = handler.signature().writeResult(handler.signature().invoke(workflow, arguments), codec);
+            abort.check();
             reply(UpdateReply.newBuilder().setId(updateId).setResult(result).build());
         } catch (Exception e) {
-            if (handler.kind() == Update.class && !journal.isReplaying()) {
-                throw abort.raise(new Rejection(place, failure(updateId, e)));
-            } else if (handler.kind() != Update.class && e instanceof WorkflowFailure failure) {
-                throw failure;
+            abort.check();
+            if (handler.kind() != Update.class) {
+                signalFailed(branch, e);
+            } else if (branch.hasWaited) {
+                // Its steps may be stored, and other code has seen its changes.
+                reply(failure(updateId, e));
+            } else {
+                throw journal.isReplaying() ? parts.stall(e) : abort.raise(new Rejection(place, failure(updateId, e)));
             }
-            throw abort.raise(new CodeError(e, type).toStall());
+        } catch (Throwable error) {
+            throw parts.stall(error);
+        }
+        parts.branches().end(branch);
+    }
+
+    private void signalFailed(Branch branch, Exception cause) {
+        if (!(cause instanceof WorkflowFailure failure)) {
+            throw parts.stall(cause);
+        } else if (failure.equals(branch.thrown)) {
+            parts.end().failed(branch, () -> failure);
+        } else {
+            // Thrown here, it would come out of a call whose activity is still running, or out of a compensation.
+            parts.cancellation().failRoot(failure);
         }
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The steps before and after the code of a workflow that has a queue. It takes the permit of its key first, so that those that wait for a busy
- * key hold up no others. A replay follows the history instead of the settings. Only for the thread of the workflow.
+ * key hold up no others. A replay follows the history instead of the settings. Only for the code of the workflow.
  */
 final class QueueEntry {
 
@@ -27,6 +27,7 @@ final class QueueEntry {
     private final Run run;
     private final Journal journal;
     private final Tasks tasks;
+    private final Cancellation cancellation;
     private final JsonCodec codec;
 
     /** By today's settings. */
@@ -45,10 +46,11 @@ final class QueueEntry {
     private boolean isWaiting;
 
     /** @param settings null if the workflow has no queue */
-    QueueEntry(Run run, String queue, @Nullable QueueSettings settings, Journal journal, Tasks tasks, JsonCodec codec) {
+    QueueEntry(Run run, String queue, @Nullable QueueSettings settings, RunParts parts, JsonCodec codec) {
         this.run = run;
-        this.journal = journal;
-        this.tasks = tasks;
+        this.journal = parts.journal();
+        this.tasks = parts.tasks();
+        this.cancellation = parts.cancellation();
         this.codec = codec;
         this.permits = new ArrayList<>(run.start().getInlayNotes().getPermitsList());
         this.hasEntered = !run.start().getInlayNotes().getTicket().isEmpty();
@@ -120,9 +122,9 @@ final class QueueEntry {
         permits.add(gate.id());
         Outcome entered = call(QueueActivities.ENTER, gate);
         String admission = Queues.admission(gate.id(), run.ticket());
-        tasks.waitUnlessInterrupted(
+        cancellation.waitUnlessInterrupted(
                 () -> entered.isDone() && (entered.json().equals("true") || admissions.contains(admission)));
-        tasks.throwIfInterrupted();
+        cancellation.throwIfInterrupted();
         if (gate.concurrency() == 0) {
             permits.remove(gate.id());
             leave(gate.id());
@@ -138,7 +140,7 @@ final class QueueEntry {
 
     private Outcome call(ActivityMethod activity, Gate gate) {
         Object[] arguments = {gate.id(), run.ticket(), gate.concurrency(), gate.intervalMicros()};
-        return tasks.activity(activity, "", activity.signature().writeArguments(arguments, codec));
+        return tasks.ownActivity(activity, activity.signature().writeArguments(arguments, codec));
     }
 
     /** Whether a raised event is an admission, or has to wait for one. */

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import dev.inlay.workflow.internal.core.Events;
@@ -16,11 +17,15 @@ import java.util.Set;
 /** What the history of one run says about the decisions of its code. Immutable, except that {@link Journal} takes the queues. */
 final class Recording {
 
+    /** A call of {@code uuid}, before the task with the id {@code place}. */
+    record UuidCall(int place, String salt) {}
+
     /** The events for the code, with those that open the steps. */
     final Deque<HistoryEvent> events = new ArrayDeque<>();
 
     final Map<Integer, HistoryEvent> tasks = new HashMap<>();
     final Deque<String> values = new ArrayDeque<>();
+    final Deque<UuidCall> uuids = new ArrayDeque<>();
     final Set<Integer> skippedEvents = new HashSet<>();
     final List<UpdateReply> replies = new ArrayList<>();
     final List<String> patches = new ArrayList<>();
@@ -30,12 +35,19 @@ final class Recording {
 
     final boolean hasEnd;
 
+    /** Whether version 1 of the executor has taken a step. */
+    final boolean hasFirstExecutor;
+
+    /** Whether a step has the {@link ExecutorVersion#REQUIREMENT}. */
+    final boolean requiresExecutor;
+
     /** Whether the last step may lack tasks: only its beginning was stored, or a rerun has cut it. */
     final boolean isCut;
 
     Recording(List<HistoryEvent> history) {
         String named = "";
         int steps = 0;
+        boolean isOfFirstExecutor = false;
         boolean ends = false;
         boolean isRerun = false;
         boolean hasNoTasks = false;
@@ -47,21 +59,32 @@ final class Recording {
                         || event.getChildWorkflowInstanceCreated().hasRerunParentInstanceInfo();
                 continue;
             }
+            // When the first step is repeated, the engine puts a second opening without notes in the place of the
+            // start.
+            boolean followsOpening = !events.isEmpty() && events.getLast().hasWorkflowStarted();
             events.add(event);
             ends |= event.hasExecutionCompleted();
             if (event.hasWorkflowStarted()) {
                 WorkflowStartedEvent opening = event.getWorkflowStarted();
                 steps++;
-                hasNoTasks |= opening.getInlayNotes().getHasNoTasks();
+                StepNotes notes = opening.getInlayNotes();
+                isOfFirstExecutor |= notes.getExecutorVersion() == 0 && !followsOpening;
+                notes.getUuidPlacesList().forEach(place -> uuids.add(new UuidCall(place, notes.getUuidSalt())));
+                hasNoTasks |= notes.getHasNoTasks();
                 named = named.isEmpty() ? opening.getVersion().getName() : named;
                 patches.addAll(opening.getVersion().getPatchesList());
-                values.addAll(opening.getInlayNotes().getValuesList());
-                skippedEvents.addAll(opening.getInlayNotes().getSkippedEventsList());
-                replies.addAll(opening.getInlayNotes().getRepliesList());
+                values.addAll(notes.getValuesList());
+                skippedEvents.addAll(notes.getSkippedEventsList());
+                replies.addAll(notes.getRepliesList());
             }
         }
         this.version = named;
         this.hasEnd = ends;
+        this.hasFirstExecutor = isOfFirstExecutor;
+        this.requiresExecutor = values.removeIf(ExecutorVersion.REQUIREMENT::equals);
+        if (hasFirstExecutor) {
+            uuids.clear();
+        }
         this.isCut = isRerun || (steps == 1 && tasks.isEmpty() && !hasNoTasks);
     }
 

@@ -35,16 +35,18 @@ final class Replay implements Interpreter.Engine {
      */
     static String ask(Catalog catalog, Run run, List<HistoryEvent> history, Function<Interpreter, String> question) {
         Replay replay = new Replay(catalog, run, history, question);
-        try {
-            replay.interpreter.run();
+        try (Interpreter code = replay.interpreter) {
+            code.run();
+            return question.apply(code);
         } catch (Stop waits) {
             return replay.answer;
+        } catch (Branches.Restart again) {
+            return ask(catalog, run, history, question);
         }
-        return question.apply(replay.interpreter);
     }
 
     @Override
-    public List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy) {
+    public List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy, int threads) {
         answer = question.apply(interpreter);
         throw new Stop();
     }

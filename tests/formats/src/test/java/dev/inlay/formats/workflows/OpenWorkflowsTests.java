@@ -179,6 +179,12 @@ class OpenWorkflowsTests {
         assertThat(info("delayed-long").status()).isEqualTo(PENDING);
     }
 
+    /** The only result that differs from that of the release, which ran the activity. No code of this workflow had run. */
+    @Test
+    void aCancellationBeforeTheStartTimeStopsTheFirstActivity() {
+        assertEnds("delayed-cancelled", CANCELED);
+    }
+
     @Test
     void aTaskSharesTheSequenceOfUuidsWithItsWorkflow() {
         String branch = "slow 9dcaf760-513b-3df2-b9d9-30db4512bc00";
@@ -365,11 +371,6 @@ class OpenWorkflowsTests {
         @Test
         void aCancellationSkipsTheNextCallEvenInAFinallyBlock() {
             assertEnds("cancel-finally", CANCELED, "slow", "undo first");
-        }
-
-        @Test
-        void aCancellationBeforeTheStartTimeDoesNotStopTheFirstActivity() {
-            assertCompletesWithCall("delayed-cancelled", "only");
         }
 
         @Test

@@ -190,6 +190,8 @@ class WorkflowBeanTests {
 
         assertThat(workflows.result("trip", String.class)).isEqualTo("[Ada]");
         assertThat(before).containsExactly("Ada").isEqualTo(workflows.query(Trip.class, "trip", Trip::guests));
+        String first = workflows.query(Trip.class, "trip", trip -> trip.guests().get(0));
+        assertThat(first).isEqualTo("Ada");
     }
 
     @Test

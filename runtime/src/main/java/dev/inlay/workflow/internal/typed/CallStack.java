@@ -1,0 +1,100 @@
+package dev.inlay.workflow.internal.typed;
+
+import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The methods of the application through which a call has come. Taking the stack is cheap, but a question may read class files.
+ *
+ * @param callee the name of the method that the first frame calls
+ */
+record CallStack(String callee, List<StackFrame> frames) {
+
+    /** Hidden frames are the classes of lambdas, whose methods have the names that their callers use. */
+    private static final StackWalker WALKER = StackWalker.getInstance(
+            Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES));
+
+    private static final String EXECUTOR = CallStack.class.getPackageName();
+
+    /** From the caller of a proxy to the function or method that Inlay has called. */
+    static CallStack ofProxy(Method called) {
+        return new CallStack(called.getName(), WALKER.walk(all -> all.dropWhile(frame ->
+                        isOwn(frame) || !called.getDeclaringClass().isAssignableFrom(frame.getDeclaringClass()))
+                .skip(1)
+                .takeWhile(frame -> !isOwn(frame))
+                .toList()));
+    }
+
+    /** The same for a method of the workflow's context. */
+    static CallStack ofContext(String called) {
+        return new CallStack(called, WALKER.walk(all -> all.dropWhile(CallStack::isOwn)
+                .takeWhile(frame -> !isOwn(frame))
+                .toList()));
+    }
+
+    static CallStack ofThread() {
+        return new CallStack("", WALKER.walk(Stream::toList));
+    }
+
+    private static boolean isOwn(StackFrame frame) {
+        return frame.getDeclaringClass().getPackageName().equals(EXECUTOR);
+    }
+
+    /** What all frames together do with the result. */
+    ResultUse resultUse() {
+        ResultUse use = frames.isEmpty() ? ResultUse.OTHER : ResultUse.RETURNED;
+        for (int i = 0; i < frames.size() && use != ResultUse.OTHER; i++) {
+            use = use.then(useIn(i));
+        }
+        return use;
+    }
+
+    private ResultUse useIn(int index) {
+        StackFrame frame = frames.get(index);
+        if (frame.getDeclaringClass().isHidden() && frame.getClassName().contains("$$Lambda")) {
+            // The class of a lambda only converts the result, but a primitive may be widened or unboxed.
+            Class<?> returned = frame.getMethodType().returnType();
+            return returned == void.class
+                    ? ResultUse.DISCARDED
+                    : returned.isPrimitive() ? ResultUse.OTHER : ResultUse.RETURNED;
+        }
+        List<ResultUse> uses =
+                sitesOf(index).stream().map(CallSites.Site::use).distinct().toList();
+        return uses.size() == 1 ? uses.get(0) : ResultUse.OTHER;
+    }
+
+    boolean isCleanup() {
+        return hasFrame(CallSites.Site::isCleanup);
+    }
+
+    boolean hasUnfinishedCleanup() {
+        return hasFrame(site -> site.isCleanup() || site.precedesCleanup());
+    }
+
+    private boolean hasFrame(Predicate<CallSites.Site> test) {
+        for (int i = 0; i < frames.size(); i++) {
+            StackFrame frame = frames.get(i);
+            if (CallSites.of(frame.getDeclaringClass()).hasCleanup()) {
+                List<CallSites.Site> inLine = sitesOf(i);
+                List<CallSites.Site> exact = inLine.stream()
+                        .filter(site -> site.offset() == frame.getByteCodeIndex())
+                        .toList();
+                if (!inLine.isEmpty()
+                        && (exact.isEmpty() ? inLine : exact).stream().allMatch(test)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private List<CallSites.Site> sitesOf(int index) {
+        StackFrame frame = frames.get(index);
+        return CallSites.of(frame.getDeclaringClass())
+                .at(frame, index == 0 ? callee : frames.get(index - 1).getMethodName());
+    }
+}

@@ -1,0 +1,125 @@
+package dev.inlay.workflow.internal.typed;
+
+import dev.inlay.workflow.internal.core.Run;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that differs between the versions of the executor. A run keeps version 1 for good once an instance with only that version has taken one of
+ * its steps. Such an instance can take over a run of version 2 until the run relies on a difference. Only for the code of the workflow.
+ */
+final class ExecutorVersion {
+
+    static final int CURRENT = 2;
+
+    /** Among the values of {@code once}. It is no JSON, so version 1 stalls whether or not the code asks for a value. */
+    static final String REQUIREMENT = "needs_executor_2";
+
+    private final boolean isFirst;
+    private final Journal journal;
+    private final Abort abort;
+    private boolean isRequired;
+
+    ExecutorVersion(Recording recording, Journal journal, Abort abort) {
+        this.isFirst = recording.hasFirstExecutor;
+        this.isRequired = recording.requiresExecutor;
+        this.journal = journal;
+        this.abort = abort;
+    }
+
+    /** The run does something that version 1 would do in another way. */
+    void requireCurrent() {
+        if (!isFirst && !isRequired) {
+            isRequired = true;
+            journal.notes().addValues(REQUIREMENT);
+        }
+    }
+
+    /** Version 1 gives each call in a function a placeholder, whatever the function does with it. */
+    ResultUse useOfResult(CallStack stack) {
+        return isFirst ? ResultUse.RETURNED : stack.resultUse();
+    }
+
+    void checkMayWait(Branch branch) {
+        if (isFirst && branch.kind == Branch.Kind.ASYNC) {
+            throw refusal("waits");
+        }
+    }
+
+    /**
+     * How the result of a function follows from that of its tail call. Version 1 guesses that from what the function has returned.
+     *
+     * @param hasResult false for a {@code Runnable}
+     */
+    ResultUse useAfterReturn(Branch branch, boolean hasResult, @Nullable Object returned) {
+        if (branch.tailCalls.size() != 1) {
+            if (isFirst) {
+                throw refusal("makes " + branch.tailCalls.size() + " calls");
+            }
+            requireCurrent();
+            return ResultUse.OTHER;
+        }
+        Branch.TailCall call = branch.tailCalls.get(0);
+        Signature signature = call.signature();
+        if (!hasResult) {
+            return ResultUse.DISCARDED;
+        } else if (!isFirst) {
+            if (call.use() == ResultUse.DISCARDED && signature.hasResult()) {
+                requireCurrent();
+            }
+            return call.use();
+        } else if (Objects.equals(returned, call.placeholder()) || (!signature.hasResult() && returned != null)) {
+            return ResultUse.RETURNED;
+        } else if (returned == null && signature.style() != Signature.Style.PLAIN) {
+            return ResultUse.UNWRAPPED;
+        }
+        throw refusal("changes the result of a call");
+    }
+
+    private Abort.Signal refusal(String deed) {
+        return abort.misuse(
+                deed
+                        + " in WorkflowContext.async, which a run of an earlier release of Inlay cannot do (cure: return the result of one call as it is, until this run has ended)");
+    }
+
+    /** Version 1 cancels a call in a {@code finally} block like any other. */
+    boolean isCleanup(CallStack stack) {
+        return !isFirst && stack.isCleanup();
+    }
+
+    /** In version 1, tasks begin although a cancellation is stored, and a run completes although a cancellation has stopped a task. */
+    boolean cancelsAllWork() {
+        return !isFirst;
+    }
+
+    /** Version 1 lets the order of the list decide among the tasks of {@code any} that have ended. */
+    <T> T winner(T firstInList, T firstToEnd) {
+        if (!firstInList.equals(firstToEnd)) {
+            requireCurrent();
+        }
+        return isFirst ? firstInList : firstToEnd;
+    }
+
+    /** Version 1 still waits for the tasks that a loser of {@code any} has started. */
+    void release(Branch loser) {
+        if (isFirst) {
+            loser.children.forEach(child -> child.setAwaited(child.isAwaited()));
+        } else if (!loser.children.isEmpty()) {
+            requireCurrent();
+        }
+        loser.setAwaited(false);
+    }
+
+    /** Version 1 only counts the UUIDs of a run, and a rerun repeats them. */
+    String nextUuidSalt(Run run) {
+        if (isFirst) {
+            return "";
+        }
+        String source = run.start().getWorkflowInstance().getInstanceId();
+        String salt = journal.uuid(source.equals(run.instanceId()) ? "" : "/" + run.instanceId());
+        if (!salt.isEmpty()) {
+            requireCurrent();
+        }
+        return salt;
+    }
+}

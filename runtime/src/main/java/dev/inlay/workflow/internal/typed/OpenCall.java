@@ -1,0 +1,32 @@
+package dev.inlay.workflow.internal.typed;
+
+/**
+ * The call of an activity or a child workflow.
+ *
+ * @param id that of its first task
+ * @param isProtected whether a cancellation spares it
+ */
+record OpenCall(int id, Branch owner, boolean isProtected, Work work) {
+
+    /** The tasks of a call. */
+    interface Work {
+
+        Outcome outcome();
+
+        /** The id of its latest attempt. */
+        int taskId();
+
+        /** Asks the work to end early. */
+        void abandon();
+
+        /** Fails at once, because the latest attempt has been taken back before it began. */
+        void skip();
+    }
+
+    /** The reason in the failure of a skipped call. */
+    static final String SKIPPED = "it was cancelled before it began";
+
+    Outcome outcome() {
+        return work.outcome();
+    }
+}

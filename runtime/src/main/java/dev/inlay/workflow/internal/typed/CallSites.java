@@ -23,6 +23,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the class file of an application's class says about the calls in it. A call is found by its line, because agents, such as those for
@@ -76,6 +77,13 @@ final class CallSites {
             } catch (IOException e) {
                 // Not cached, because another result for the same class would change the steps of a workflow.
                 throw new LinkageError("the class file of " + type.getName() + " cannot be read", e);
+            } catch (RuntimeException | LinkageError e) {
+                sites.clear();
+                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                        .warn(
+                                "The class file of {} cannot be parsed, so a cancellation can skip a call in its finally blocks: {} (cure: ASM 9.5 or later, or WorkflowContext.uncancellable)",
+                                type.getName(),
+                                e.toString());
             }
         }
         hasCleanup = sites.values().stream().flatMap(List::stream).anyMatch(Site::isCleanup);

@@ -188,7 +188,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                 throw new IllegalArgumentException("the id of an update has " + updateId.length()
                         + " characters (expected: 1 to " + MAX_UPDATE_ID + ")");
             }
-            Recorder.Call call = record(type, Update.class, update::apply);
+            Recorder.Call call = recordWithResult(type, Update.class, update);
             Mono<UpdateReply> reply = existing(workflows, id).mapNotNull(instance -> replyIn(instance, updateId));
             return deliveries
                     .sendAtOnce(id, workflows.raised(id, event(call, updateId)))
@@ -202,6 +202,12 @@ final class DefaultWorkflowClient implements WorkflowClient {
         return answered.flatMap(result -> Schedulers.isInNonBlockingThread()
                 ? onBlockingThread("the function of an update", id, result)
                 : Mono.fromCallable(result));
+    }
+
+    @SuppressWarnings("ReturnValueIgnored") // It follows from a placeholder.
+    private <W> Recorder.Call recordWithResult(
+            Class<W> type, Class<? extends Annotation> kind, Function<W, ?> function) {
+        return record(type, kind, function::apply);
     }
 
     private static String resultOf(UpdateReply reply) {
@@ -239,7 +245,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
     @Override
     public <W, R> Mono<R> query(Class<W> type, String id, Function<W, @Nullable R> query) {
         Mono<Tuple2<Recorder.Call, Instance>> read = call(id, workflows -> {
-            Recorder.Call call = record(type, Query.class, query::apply);
+            Recorder.Call call = recordWithResult(type, Query.class, query);
             Mono<Instance> stored = existing(workflows, id);
             return deliveries
                     .read(id, workflows.status(id))

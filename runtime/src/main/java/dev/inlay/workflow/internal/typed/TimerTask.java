@@ -23,6 +23,7 @@ final class TimerTask extends Joinable<@Nullable Void> {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // It does not follow the nullable type argument through the superclass.
     public @Nullable Void join() {
         flow.checkThread();
         if (!isDone()) {

@@ -10,6 +10,9 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -36,7 +39,13 @@ final class JobChangeOrder {
     private final Runnable wakeRelay;
     private final TimeSource time;
     private final RecentKeys recentTopics;
-    private final AtomicInteger unstored = new AtomicInteger();
+
+    /** The number of appended changes that are not in the table yet, by their topics. */
+    private final Map<String, Integer> unstored = new ConcurrentHashMap<>();
+
+    /** The statements that are still queued or running, although their callers have gone on. */
+    private final AtomicInteger overdue = new AtomicInteger();
+
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile boolean isStopping;
 
@@ -78,22 +87,51 @@ final class JobChangeOrder {
         List<String> topics = topic.equals(JobOutbox.ANY_JOB) ? List.of() : List.of(topic, JobOutbox.ANY_JOB);
         Mono<Boolean> lookup = (isTableKnown ? Mono.just(true) : table.exists())
                 .flatMap(exists -> exists ? table.hasTopic(JobChanges.DESTINATION, topics) : Mono.just(false));
+        Mono<Boolean> guess = Mono.fromSupplier(
+                () -> (topics.isEmpty() ? !unstored.isEmpty() : topics.stream().anyMatch(unstored::containsKey))
+                        || isRecent(topic)
+                        || recentTopics.isIncomplete());
         // A lookup whose caller has gone on would only delay the inserts behind it.
         AtomicBoolean isAwaited = new AtomicBoolean(true);
-        return SideCalls.detached(
-                        () -> statements.run(topic.length(), Mono.defer(() -> isAwaited.get() ? lookup : Mono.empty())))
-                .timeout(holdsConnection ? OutboxRelay.MAX_LOOKUP : MAX_WAIT, time.scheduler())
-                .onErrorResume(unknown -> {
-                    isAwaited.set(false);
-                    return Mono.just(unstored.get() > 0 || isRecent(topic) || recentTopics.isIncomplete());
-                });
+        Mono<Boolean> queued =
+                statements.run(topic.length(), Mono.defer(() -> isAwaited.get() ? lookup : Mono.empty()));
+        return Mono.defer(() -> holdsConnection && overdue.get() > 0
+                        ? Mono.<Boolean>empty()
+                        : awaitBriefly(queued, holdsConnection))
+                .onErrorComplete()
+                .doOnTerminate(() -> isAwaited.set(false))
+                .switchIfEmpty(guess);
     }
 
     /**
-     * No caller waits for long, because the insert may need the very connection that the caller holds. With R2DBC or an open
-     * {@code EntityManager}, nothing shows that it holds one.
+     * Empty after a timeout, while the statement goes on. It may need the very connection that the caller holds, and with R2DBC nothing
+     * shows that the caller holds one. While the pool is exhausted, callers that wait would keep it so.
      */
-    Mono<Void> append(PublishRequest change) {
+    private <T> Mono<T> awaitBriefly(Mono<T> statement, boolean holdsConnection) {
+        return Mono.defer(() -> {
+            Duration timeout = overdue.get() > 0
+                    ? (holdsConnection ? Duration.ZERO : OutboxRelay.MAX_LOOKUP)
+                    : (holdsConnection ? OutboxRelay.MAX_LOOKUP : MAX_WAIT);
+            // Queued before the timeout can fire, and outside the caller's reactive transaction.
+            CompletableFuture<T> result = statement.toFuture();
+            Mono<T> started = Mono.fromFuture(result, true);
+            if (result.isDone()) {
+                // The refusal of a full queue must not race with the timeout.
+                return started;
+            }
+            return started.timeout(
+                    timeout,
+                    Mono.fromRunnable(() -> {
+                        overdue.incrementAndGet();
+                        started.onErrorComplete()
+                                .doOnTerminate(overdue::decrementAndGet)
+                                .subscribe();
+                    }),
+                    time.scheduler());
+        });
+    }
+
+    Mono<Void> append(PublishRequest change, boolean holdsConnection) {
         Mono<Void> insert = Mono.defer(() -> table.addAndCommit(change, time.now()))
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofMillis(100))
                         .maxBackoff(MAX_WAIT)
@@ -103,15 +141,19 @@ final class JobChangeOrder {
                     remember(change);
                     wakeRelay.run();
                 });
-        return SideCalls.detached(() -> statements
-                        .run(change.data().length, insert)
-                        .doFirst(unstored::incrementAndGet)
-                        .doOnTerminate(unstored::decrementAndGet)
-                        .doOnError(error -> LOG.error(
-                                "A change of a job could not be stored in the table {}: {}",
-                                table.name(),
-                                ErrorMessages.of(error))))
-                .timeout(MAX_WAIT, Mono.empty(), time.scheduler());
+        return Mono.defer(() -> {
+            unstored.merge(change.topic(), 1, Integer::sum);
+            return awaitBriefly(
+                    statements
+                            .run(change.data().length, insert)
+                            .doOnTerminate(() -> unstored.computeIfPresent(
+                                    change.topic(), (topic, count) -> count == 1 ? null : count - 1))
+                            .doOnError(error -> LOG.error(
+                                    "A change of a job could not be stored in the table {}: {}",
+                                    table.name(),
+                                    ErrorMessages.of(error))),
+                    holdsConnection);
+        });
     }
 
     private static boolean isPermanent(Throwable error) {
@@ -124,7 +166,7 @@ final class JobChangeOrder {
     /** Completes when each change whose caller has gone on has had its last attempt. */
     Mono<Void> stop() {
         isStopping = true;
-        return unstored.get() == 0
+        return unstored.isEmpty()
                 ? Mono.empty()
                 : statements.run(0, Mono.<Void>empty()).onErrorComplete();
     }

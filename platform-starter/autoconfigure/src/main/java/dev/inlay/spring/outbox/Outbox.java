@@ -150,7 +150,9 @@ public final class Outbox implements DatabaseService {
         if (isOrdered == null || !isOrdered) {
             return Mono.just(false);
         }
-        boolean holdsConnection = TransactionSynchronizationManager.isActualTransactionActive();
+        // With open-in-view, the bound EntityManager keeps its connection after the transaction.
+        boolean holdsConnection = TransactionSynchronizationManager.isActualTransactionActive()
+                || !TransactionSynchronizationManager.getResourceMap().isEmpty();
         return Flux.fromIterable(relays)
                 .concatMap(relay -> relay.appendBehindSameJob(topic, change, holdsConnection))
                 .any(isStored -> isStored);

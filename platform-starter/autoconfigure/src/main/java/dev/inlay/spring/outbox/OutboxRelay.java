@@ -152,7 +152,10 @@ final class OutboxRelay {
             return Mono.just(false);
         }
         return jobs.mayConflict(topic, state == TableState.READY, holdsConnection)
-                .flatMap(conflicts -> conflicts ? change.flatMap(jobs::append).thenReturn(true) : Mono.just(false));
+                .flatMap(conflicts -> conflicts
+                        ? change.flatMap(each -> jobs.append(each, holdsConnection))
+                                .thenReturn(true)
+                        : Mono.just(false));
     }
 
     void warnIfJobChangeMayOvertake(String topic) {

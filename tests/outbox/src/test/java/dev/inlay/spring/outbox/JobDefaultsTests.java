@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.InlayRuntime;
@@ -352,6 +353,28 @@ class JobDefaultsTests {
             resumeRelay();
 
             awaitJobs(context, "job-0");
+        });
+    }
+
+    /** Any wait for each change would exceed the limit many times. */
+    @Test
+    void callers_that_hold_a_connection_do_not_each_wait_for_an_exhausted_pool() {
+        withJdbc(VERSION_2).run(context -> {
+            BlockingJobClient jobs = jobs(context);
+            commit(() -> jobs.delete("moved"));
+
+            hasConnections = false;
+            assertTimeoutPreemptively(LIMIT, () -> {
+                // As open-in-view does with its EntityManager. The thread ends with this block.
+                TransactionSynchronizationManager.bindResource(this, "session");
+                IntStream.range(0, 1_000).forEach(i -> jobs.delete("moved"));
+                jobs.schedule("moved", LATER);
+                jobs.schedule("unrelated", LATER);
+            });
+            assertThat(names(context)).containsExactly("unrelated");
+            hasConnections = true;
+
+            awaitJobs(context, "moved", "unrelated");
         });
     }
 

@@ -54,6 +54,8 @@ import org.springframework.util.unit.DataSize;
  * @param workflows Settings of workflows.
  * @param defaults Version of the defaults of other properties: 1 for the original ones, or 2, which is recommended. A property
  *     that the application sets keeps its value.
+ * @param exactJson Whether values in state, actors, events, calls and jobs are read with the offsets of their times, the order of
+ *     their sets, and flags such as isPaid. Defaults to false, but to true with inlay.defaults=2.
  */
 @ConfigurationProperties("inlay")
 public record InlayProperties(
@@ -82,7 +84,8 @@ public record InlayProperties(
         @Nullable Mapper jsonMapper,
         @DefaultValue Cluster cluster,
         @DefaultValue Workflows workflows,
-        @DefaultValue("1") int defaults) {
+        @DefaultValue("1") int defaults,
+        @Nullable Boolean exactJson) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -148,7 +151,8 @@ public record InlayProperties(
                 jsonMapper,
                 cluster,
                 workflows,
-                1);
+                1,
+                null);
     }
 
     /** Properties with the default settings of workflows. */
@@ -726,18 +730,38 @@ public record InlayProperties(
      * @param retention How long a workflow is kept after its end. Then it is purged, and its id is free. By default it is kept until
      *     it is purged by a call. Applies to workflows that end afterwards.
      * @param queues Queues of workflow classes by name.
+     * @param strict Whether a value that would not arrive as it was sent is refused, and whether an unreadable type, an
+     *     annotation without an effect or a catch block that cannot run stops the start. Otherwise these cause warnings. Defaults
+     *     to false, but to true with inlay.defaults=2.
+     * @param interruptActivities Whether a running attempt of an activity is interrupted when its workflow is cancelled, fails or
+     *     ends. Defaults to false, but to true with inlay.defaults=2.
+     * @param activityStopTimeout How long a workflow waits for the method of a timed-out attempt to return before it retries or
+     *     compensates. Defaults to no wait, but to 5m with inlay.defaults=2.
      */
     public record Workflows(
             @DefaultValue("false") boolean daprReminders,
             @DurationUnit(ChronoUnit.DAYS) @Nullable Duration retention,
-            @DefaultValue Map<String, WorkflowQueue> queues) {
+            @DefaultValue Map<String, WorkflowQueue> queues,
+            @Nullable Boolean strict,
+            @Nullable Boolean interruptActivities,
+            @Nullable Duration activityStopTimeout) {
 
-        /** @throws IllegalArgumentException if the retention is not positive */
+        /** @throws IllegalArgumentException if the retention is not positive, or the timeout is negative */
+        @ConstructorBinding
         public Workflows {
             if (retention != null && retention.compareTo(Duration.ZERO) <= 0) {
                 throw new IllegalArgumentException("retention is " + retention
                         + " (expected: a positive duration such as 30d, or no value to keep workflows)");
             }
+            if (activityStopTimeout != null && activityStopTimeout.isNegative()) {
+                throw new IllegalArgumentException("activity-stop-timeout is " + activityStopTimeout
+                        + " (expected: a duration such as 5m, or 0s for no wait)");
+            }
+        }
+
+        /** Settings with version 1 of the defaults. */
+        public Workflows(boolean daprReminders, @Nullable Duration retention, Map<String, WorkflowQueue> queues) {
+            this(daprReminders, retention, queues, null, null, null);
         }
     }
 

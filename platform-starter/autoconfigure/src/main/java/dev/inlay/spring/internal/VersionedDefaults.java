@@ -27,8 +27,13 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
     record Change(int version, String property, String value) {}
 
     /** In the order of the versions. A test compares the rows with those in docs/upgrading.md. */
-    static final List<Change> CHANGES =
-            List.of(new Change(2, "inlay.outbox.jobs", "true"), new Change(2, "inlay.outbox.ordered-jobs", "true"));
+    static final List<Change> CHANGES = List.of(
+            new Change(2, "inlay.outbox.jobs", "true"),
+            new Change(2, "inlay.outbox.ordered-jobs", "true"),
+            new Change(2, "inlay.exact-json", "true"),
+            new Change(2, "inlay.workflows.strict", "true"),
+            new Change(2, "inlay.workflows.interrupt-activities", "true"),
+            new Change(2, "inlay.workflows.activity-stop-timeout", "5m"));
 
     private static final String PROPERTY = "inlay.defaults";
     private static final String SOURCE_NAME = "inlayVersionedDefaults";

@@ -72,6 +72,12 @@ class VersionedDefaultsTests {
                         .isNotEqualTo(bind(Map.of())));
     }
 
+    @Test
+    void a_negative_wait_for_an_activity_is_refused() {
+        runner.withPropertyValues("inlay.workflows.activity-stop-timeout=-1s")
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("0s for no wait"));
+    }
+
     private static InlayProperties bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("inlay", InlayProperties.class);
     }

@@ -23,6 +23,11 @@ public final class GuardedCodec implements JsonCodec {
         this.codec = codec;
     }
 
+    /** The codec that this one calls. */
+    public JsonCodec unguarded() {
+        return codec;
+    }
+
     @Override
     public byte[] encode(@Nullable Object value) {
         return guarded(() -> codec.encode(value));

@@ -11,10 +11,14 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.inlay.codec.internal.CodecVariants;
+import dev.inlay.codec.internal.Jackson2Variants;
 import dev.inlay.codec.internal.Jackson2Writer;
 import dev.inlay.codec.internal.JsonWriter;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * A {@link JsonCodec} based on Jackson 2, configured like Spring Boot's: unknown properties are ignored, dates are ISO
  * text.
  */
-final class JacksonJsonCodec implements JsonCodec {
+final class JacksonJsonCodec implements JsonCodec, CodecVariants {
 
     static final JsonCodec STANDARD = new JacksonJsonCodec(() -> Standard.WRITER, () -> Standard.MAPPER);
 
     private final Supplier<JsonWriter> writer;
     private final Supplier<ObjectMapper> mapper;
+    private final Map<Variant, JsonCodec> derived = new ConcurrentHashMap<>();
 
     /** Initialized on first use, because Jackson starts slowly and many sidecars never need it. */
     private static final class Standard {
@@ -97,5 +102,19 @@ final class JacksonJsonCodec implements JsonCodec {
         } catch (IOException e) {
             throw new CodecException("JSON cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public JsonCodec variant(Variant variant) {
+        return derived.computeIfAbsent(variant, variants()::variant);
+    }
+
+    @Override
+    public boolean isCustomized(Class<?> type) {
+        return variants().isCustomized(type);
+    }
+
+    private Jackson2Variants variants() {
+        return new Jackson2Variants(mapper.get(), JacksonJsonCodec::new);
     }
 }

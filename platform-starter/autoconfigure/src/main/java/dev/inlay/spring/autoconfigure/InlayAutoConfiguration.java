@@ -12,6 +12,7 @@ import dev.inlay.spring.AppIdentityResolver;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.VersionedDefaults;
+import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
@@ -91,7 +92,7 @@ public class InlayAutoConfiguration {
                     "The application has no JsonMapper, or several without a primary one. Add"
                             + " spring-boot-starter-jackson, or mark one mapper with @Primary.");
         }
-        return JsonCodec.standard();
+        return ApplicationCodec.of(JsonCodec.standard(), properties);
     }
 
     @Bean

@@ -5,10 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CodecVariants;
+import dev.inlay.codec.internal.Jackson2Variants;
 import dev.inlay.codec.internal.Jackson2Writer;
 import dev.inlay.codec.internal.JsonWriter;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Mapper;
 import dev.inlay.spring.JacksonCodec;
+import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.json.TwoFormatCodec;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,12 @@ public class InlayJacksonAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     JsonCodec inlayJsonCodec(ConfigurableListableBeanFactory beans, Environment environment) {
+        return ApplicationCodec.of(
+                choose(beans, environment),
+                beans.getBeanProvider(InlayProperties.class).getIfAvailable());
+    }
+
+    private static JsonCodec choose(ConfigurableListableBeanFactory beans, Environment environment) {
         ApplicationMapper application = new ApplicationMapper(beans, environment);
         JsonCodec standard = TwoFormatCodec.standardWithFallback(() -> codec(application.withoutSettings()));
         Mapper chosen = TwoFormatCodec.chosenWriter(environment);
@@ -88,7 +98,7 @@ public class InlayJacksonAutoConfiguration {
         return copy;
     }
 
-    private static final class ObjectMapperCodec extends JacksonCodec {
+    private static final class ObjectMapperCodec extends JacksonCodec implements CodecVariants {
 
         private final ObjectMapper mapper;
         private final JsonWriter writer;
@@ -111,6 +121,20 @@ public class InlayJacksonAutoConfiguration {
         @Override
         protected @Nullable Object read(byte[] json, Type type) throws Exception {
             return mapper.readValue(json, mapper.constructType(type));
+        }
+
+        @Override
+        public JsonCodec variant(Variant variant) {
+            return variants().variant(variant);
+        }
+
+        @Override
+        public boolean isCustomized(Class<?> type) {
+            return variants().isCustomized(type);
+        }
+
+        private Jackson2Variants variants() {
+            return new Jackson2Variants(mapper, ObjectMapperCodec::new);
         }
     }
 }

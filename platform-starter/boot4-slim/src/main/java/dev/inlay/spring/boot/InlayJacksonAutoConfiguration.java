@@ -2,12 +2,16 @@ package dev.inlay.spring.boot;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.JsonWriter;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Mapper;
 import dev.inlay.spring.JacksonCodec;
+import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.json.TwoFormatCodec;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -33,13 +37,15 @@ public class InlayJacksonAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnSingleCandidate(JsonMapper.class)
-    JsonCodec inlayJsonCodec(JsonMapper mapper, Environment environment) {
+    JsonCodec inlayJsonCodec(JsonMapper mapper, Environment environment, ObjectProvider<InlayProperties> properties) {
         JsonCodec application = new JsonMapperCodec(mapper);
         Mapper chosen = TwoFormatCodec.chosenWriter(environment);
-        return chosen == null ? application : TwoFormatCodec.of(chosen, JsonCodec.standard(), application);
+        return ApplicationCodec.of(
+                chosen == null ? application : TwoFormatCodec.of(chosen, JsonCodec.standard(), application),
+                properties.getIfAvailable());
     }
 
-    private static final class JsonMapperCodec extends JacksonCodec {
+    private static final class JsonMapperCodec extends JacksonCodec implements CodecVariants {
 
         private final JsonMapper mapper;
         private final JsonWriter writer;
@@ -62,6 +68,16 @@ public class InlayJacksonAutoConfiguration {
         @Override
         protected @Nullable Object read(byte[] json, Type type) throws Exception {
             return mapper.readValue(json, mapper.constructType(type));
+        }
+
+        @Override
+        public JsonCodec variant(Variant variant) {
+            return new JsonMapperCodec(Jackson3Variants.derive(mapper, variant));
+        }
+
+        @Override
+        public boolean isCustomized(Class<?> type) {
+            return Jackson3Variants.isCustomized(mapper, type);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.spring.internal.json;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.spring.InlayProperties.Mapper;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import org.springframework.util.function.SingletonSupplier;
  * So the value is written again, and the codec that reproduces more of the document wins. That works for every setting,
  * module and annotation. In a tie the writing codec wins.
  */
-public final class TwoFormatCodec implements JsonCodec {
+public final class TwoFormatCodec implements JsonCodec, CodecVariants {
 
     private final JsonCodec writer;
     private final Supplier<JsonCodec> other;
@@ -116,5 +117,18 @@ public final class TwoFormatCodec implements JsonCodec {
         } catch (CodecException noEvidence) {
             return value;
         }
+    }
+
+    @Override
+    public JsonCodec variant(Variant variant) {
+        return new TwoFormatCodec(
+                CodecVariants.of(writer, variant),
+                SingletonSupplier.of(() -> CodecVariants.of(other.get(), variant)),
+                formatsDiffer);
+    }
+
+    @Override
+    public boolean isCustomized(Class<?> type) {
+        return CodecVariants.customizes(writer, type);
     }
 }

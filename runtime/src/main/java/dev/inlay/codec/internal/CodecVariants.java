@@ -1,0 +1,40 @@
+package dev.inlay.codec.internal;
+
+import dev.inlay.codec.GuardedCodec;
+import dev.inlay.codec.JsonCodec;
+
+/** Derives codecs that lose less of a value from a mapper, which stays as it is. A codec that the application has written has no variants. */
+public interface CodecVariants {
+
+    /** Only {@link #EXTENDED} writes other JSON than the mapper. */
+    enum Variant {
+        /** The mapper itself. */
+        PLAIN,
+        /** Reads sets in their order, a flag such as {@code isPaid}, and offsets unless the mapper has a time zone. */
+        FAITHFUL,
+        /** Also reads all offsets, and what {@link #EXTENDED} adds. */
+        EXACT,
+        /** Writes the regions of time zones, the names of {@link SealedTypes}, and {@link MarkedDecimals}. Not for reading. */
+        EXTENDED
+    }
+
+    /** May copy the mapper, so the caller keeps the result. */
+    JsonCodec variant(Variant variant);
+
+    /** Whether a serializer or a mix-in decides what is written of this class. */
+    boolean isCustomized(Class<?> type);
+
+    static JsonCodec of(JsonCodec codec, Variant variant) {
+        if (codec instanceof GuardedCodec guarded) {
+            return new GuardedCodec(of(guarded.unguarded(), variant));
+        }
+        return codec instanceof CodecVariants variants ? variants.variant(variant) : codec;
+    }
+
+    static boolean customizes(JsonCodec codec, Class<?> type) {
+        if (codec instanceof GuardedCodec guarded) {
+            return customizes(guarded.unguarded(), type);
+        }
+        return !(codec instanceof CodecVariants variants) || variants.isCustomized(type);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.inlay.codec.internal;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import dev.inlay.codec.JsonCodec;
+import java.util.function.Function;
+
+/** The {@link CodecVariants} of a mapper of Jackson 2. */
+public final class Jackson2Variants implements CodecVariants {
+
+    private final ObjectMapper mapper;
+    private final Function<ObjectMapper, JsonCodec> codecs;
+
+    public Jackson2Variants(ObjectMapper mapper, Function<ObjectMapper, JsonCodec> codecs) {
+        this.mapper = mapper;
+        this.codecs = codecs;
+    }
+
+    @Override
+    public JsonCodec variant(Variant variant) {
+        return codecs.apply(variant == Variant.PLAIN ? mapper : derive(variant));
+    }
+
+    private ObjectMapper derive(Variant variant) {
+        ObjectMapper copy;
+        try {
+            copy = mapper.copy();
+        } catch (IllegalStateException subclassWithoutCopy) {
+            return mapper;
+        }
+        if (variant == Variant.EXTENDED) {
+            return copy.registerModule(Jackson2Additions.module())
+                    .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                    .disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+                    .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+        }
+        if (variant == Variant.EXACT || !mapper.getDeserializationConfig().hasExplicitTimeZone()) {
+            copy.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+        }
+        return copy.registerModule(new Jackson2Reading(mapper.getSerializationConfig(), variant == Variant.EXACT));
+    }
+
+    @Override
+    public boolean isCustomized(Class<?> type) {
+        try {
+            Object serializer = mapper.getSerializerProviderInstance().findValueSerializer(type);
+            return !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer)
+                    || Supertypes.of(type).anyMatch(each -> mapper.findMixInClassFor(each) != null);
+        } catch (JsonMappingException notWritable) {
+            return false;
+        }
+    }
+}

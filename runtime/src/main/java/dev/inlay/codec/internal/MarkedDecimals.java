@@ -1,0 +1,20 @@
+package dev.inlay.codec.internal;
+
+import java.math.BigDecimal;
+
+/** Tells a {@code BigDecimal} from a {@code Double} where no type is declared: {@code 19.90E0} is a JSON number, and no double is written so. */
+public final class MarkedDecimals {
+
+    /** Bounds the zeros that a tiny number gets. */
+    private static final int MAX_SCALE = 500;
+
+    private MarkedDecimals() {}
+
+    public static String write(BigDecimal number) {
+        return number.scale() < 0 || number.scale() > MAX_SCALE ? number.toString() : number.toPlainString() + "E0";
+    }
+
+    public static boolean isMarked(String number) {
+        return number.endsWith("E0") || number.contains("E+");
+    }
+}

@@ -1,0 +1,42 @@
+package dev.inlay.codec.internal;
+
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Names the classes of a sealed type that has no type ids. A name can only select a permitted class, so JSON never loads another. */
+public final class SealedTypes {
+
+    /** Has the simple name of the class. It differs from Jackson's own properties, which an annotated field may add. */
+    public static final String PROPERTY = "@subtype";
+
+    private SealedTypes() {}
+
+    public static boolean isMember(Class<?> type) {
+        return Supertypes.of(type).skip(1).anyMatch(Class::isSealed);
+    }
+
+    /** Null unless exactly one class has the name. */
+    public static @Nullable Class<?> find(Class<?> sealed, @Nullable String name) {
+        List<Class<?>> found = members(sealed)
+                .filter(type -> !Modifier.isAbstract(type.getModifiers())
+                        && type.getSimpleName().equals(name))
+                .distinct()
+                .toList();
+        return found.size() == 1 ? found.get(0) : null;
+    }
+
+    private static Stream<Class<?>> members(Class<?> type) {
+        return type.isSealed()
+                ? Stream.concat(
+                        Stream.of(type),
+                        Stream.of(type.getPermittedSubclasses()).flatMap(SealedTypes::members))
+                : Stream.of(type);
+    }
+
+    public static String expectation(Class<?> sealed) {
+        return "expected: an object whose property " + PROPERTY + " names one class that " + sealed.getSimpleName()
+                + " permits";
+    }
+}

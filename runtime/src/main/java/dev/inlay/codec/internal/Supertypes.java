@@ -1,0 +1,18 @@
+package dev.inlay.codec.internal;
+
+import java.util.stream.Stream;
+
+/** The hierarchy of a class. */
+public final class Supertypes {
+
+    private Supertypes() {}
+
+    /** The class itself, and all its superclasses and interfaces except {@code Object}. */
+    public static Stream<Class<?>> of(Class<?> type) {
+        Stream<Class<?>> direct =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return type == Object.class
+                ? Stream.empty()
+                : Stream.concat(Stream.of(type), direct.flatMap(Supertypes::of)).distinct();
+    }
+}

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import com.google.protobuf.StringValue;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.kotlin.Coroutines;
 import dev.inlay.message.MessageHeaders;
@@ -48,6 +49,7 @@ final class ActivityRunner {
 
     private final Map<String, Target> targets = new HashMap<>();
     private final BlockContext context;
+    private final Values values;
     private final TimeSource time;
     private final Scheduler threads;
     private final SideStore progress;
@@ -62,8 +64,9 @@ final class ActivityRunner {
      * @param threads for methods that may block
      * @throws InvalidWorkflowException if a bean cannot be used
      */
-    ActivityRunner(List<ActivityBean> beans, Scheduler threads, BlockContext context) {
+    ActivityRunner(List<ActivityBean> beans, Scheduler threads, BlockContext context, Values values) {
         this.context = context;
+        this.values = values;
         this.time = context.time();
         this.threads = threads;
         this.progress = SideStore.of(context, "progress", PROGRESS_TTL);
@@ -99,7 +102,7 @@ final class ActivityRunner {
     Mono<ActivityResponse> run(Activity activity) {
         String name = activity.task().getTaskScheduled().getName();
         Target target = Objects.requireNonNull(targets.get(name));
-        Attempt attempt = new Attempt(activity, target.method(), progress, context.json(), time);
+        Attempt attempt = new Attempt(activity, target.method(), progress, values, time);
         Mono<ActivityResponse> response = traced(activity, target, Mono.defer(() -> attempt(activity, target, attempt)))
                 .map(json -> (json.isEmpty()
                                 ? ActivityResponse.newBuilder()
@@ -141,7 +144,10 @@ final class ActivityRunner {
 
     private Mono<String> attempt(Activity activity, Target target, Attempt attempt) {
         Mono<String> code = code(
-                target, attempt, activity.task().getTaskScheduled().getInput().getValue());
+                target,
+                attempt,
+                activity.task().getTaskScheduled().getInput().getValue(),
+                values.to(activity.task().getRouter().getSourceAppID()));
         ExactlyOnce transactions = target.transactions();
         Signature.Style style = target.method().signature().style();
         if (transactions == null) {
@@ -173,11 +179,11 @@ final class ActivityRunner {
     }
 
     /** Runs on the thread of its subscriber. Returns JSON, before the commit, so that a result that cannot be stored is a rollback. */
-    private Mono<String> code(Target target, Attempt attempt, String input) {
+    private Mono<String> code(Target target, Attempt attempt, String input, JsonCodec writer) {
         Signature signature = target.method().signature();
         Mono<Object> result = Mono.defer(() -> {
             Object bean = target.owner().bean();
-            @Nullable Object[] arguments = signature.readArguments(input, context.json());
+            @Nullable Object[] arguments = signature.readArguments(input, values);
             Mono<Object> returned = Mono.fromCallable(() -> attempt.invoke(bean, arguments));
             return switch (signature.style()) {
                 case PLAIN -> returned;
@@ -187,13 +193,13 @@ final class ActivityRunner {
                 case SUSPENDING -> Coroutines.call(all -> attempt.invoke(bean, all), arguments);
             };
         });
-        return result.singleOptional().map(value -> write(signature, value.orElse(null)));
+        return result.singleOptional().map(value -> write(signature, value.orElse(null), writer));
     }
 
-    private String write(Signature signature, @Nullable Object result) {
+    private String write(Signature signature, @Nullable Object result, JsonCodec writer) {
         String json;
         try {
-            json = signature.writeResult(result, context.json());
+            json = signature.writeResult(result, writer);
         } catch (CodecException e) {
             throw new WorkflowFailure(
                     CodecException.class.getName(), "its result cannot be written as JSON: " + e.getMessage(), e);

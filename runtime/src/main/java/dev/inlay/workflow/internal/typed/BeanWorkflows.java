@@ -26,10 +26,16 @@ public final class BeanWorkflows {
 
     /** @param threads starts a thread for each task, or has an idle one */
     public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads) {
+        this(block, proxies, threads, false);
+    }
+
+    /** @param isStrict the value of {@code inlay.workflows.strict} */
+    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, boolean isStrict) {
         BlockContext context = block.context();
         boolean isTest = context.time().scheduler() instanceof ControlledScheduler;
         this.block = block;
-        this.catalog = new Catalog(proxies, context.json(), threads);
+        this.catalog =
+                new Catalog(proxies, new Values(context.json(), context.app().appId(), isStrict), threads);
         this.executions = new Executions(catalog, !isTest, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
     }
@@ -46,7 +52,7 @@ public final class BeanWorkflows {
         List<ActivityBean> all = new ArrayList<>(beans);
         all.add(ChildCancellation.bean(block, client(null)));
         all.add(QueueActivities.bean(block));
-        ActivityRunner activities = new ActivityRunner(all, threads, block.context());
+        ActivityRunner activities = new ActivityRunner(all, threads, block.context(), catalog.codec());
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);
         workflows.forEach(recorder::proxy);
         return new BeanWorker(catalog, executions, activities, new CrashLoops(block.context()), block);

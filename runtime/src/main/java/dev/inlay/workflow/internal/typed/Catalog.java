@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal.typed;
 
-import dev.inlay.codec.JsonCodec;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowContext;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Catalog {
 
     private final Proxies proxies;
-    private final JsonCodec codec;
+    private final Values codec;
     private final Executor threads;
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
@@ -40,7 +39,7 @@ final class Catalog {
 
     private record Hosted(WorkflowClass type, Constructor<?> constructor) {}
 
-    Catalog(Proxies proxies, JsonCodec codec, Executor threads) {
+    Catalog(Proxies proxies, Values codec, Executor threads) {
         this.proxies = proxies;
         this.codec = codec;
         this.threads = threads;
@@ -79,7 +78,24 @@ final class Catalog {
                                 + other.type().type().getName() + " (expected: another name or version)");
             }
         }
+        workflows.forEach(each -> checkSignatures(each, describe(each).signatures(), true));
+        Stream.concat(localActivities.stream(), activityProxies.keySet().stream())
+                .distinct()
+                .forEach(each -> checkSignatures(
+                        each,
+                        ActivityMethod.allOf(each).values().stream().map(ActivityMethod::signature),
+                        localActivities.contains(each)));
         hosted = all;
+    }
+
+    private void checkSignatures(Class<?> owner, Stream<Signature> signatures, boolean isLocal) {
+        Findings.report(
+                owner,
+                signatures
+                        .flatMap(each -> SignatureCheck.problems(each, isLocal, isLocal ? codec : codec.plain()))
+                        .sorted()
+                        .toList(),
+                codec.isStrict());
     }
 
     private void checkParameter(Class<?> workflow, Class<?> parameter) {
@@ -167,7 +183,7 @@ final class Catalog {
         return proxies;
     }
 
-    JsonCodec codec() {
+    Values codec() {
         return codec;
     }
 }

@@ -1,6 +1,9 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.codec.CodecException;
+import dev.inlay.codec.internal.ValueComparison;
 import dev.inlay.workflow.internal.core.Run;
+import java.lang.reflect.Type;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -121,5 +124,35 @@ final class ExecutorVersion {
             requireCurrent();
         }
         return salt;
+    }
+
+    /** Version 1 stores every value. One that is stored already is not refused in a replay. */
+    boolean mayRefuseValues() {
+        return !isFirst && !journal.isDecided();
+    }
+
+    /** Version 1 reads with the application's mapper as it is: times in UTC, sets in hash order, and an inherited {@code List<T>} as maps. */
+    <T> @Nullable T read(byte[] json, Type type, Values values) {
+        if (isRequired && !isFirst) {
+            return values.decode(json, type);
+        }
+        T ofFirst;
+        try {
+            ofFirst =
+                    values.plain().decode(json, type instanceof InheritedType inherited ? inherited.declared() : type);
+        } catch (CodecException unreadable) {
+            // Version 1 cannot have gone on with this value, so its runs may read it, too.
+            T value = values.decode(json, type);
+            requireCurrent();
+            return value;
+        }
+        if (isFirst) {
+            return ofFirst;
+        }
+        T value = values.decode(json, type);
+        if (ValueComparison.differ(ofFirst, value)) {
+            requireCurrent();
+        }
+        return value;
     }
 }

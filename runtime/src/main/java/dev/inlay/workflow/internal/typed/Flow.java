@@ -44,6 +44,7 @@ final class Flow implements WorkflowContext {
     private final Run run;
     private final WorkflowClass type;
     private final Catalog catalog;
+    private final RunCodec codec;
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Tasks tasks;
@@ -60,6 +61,7 @@ final class Flow implements WorkflowContext {
     Flow(Run run, Catalog catalog, RunParts parts) {
         this.run = run;
         this.catalog = catalog;
+        this.codec = new RunCodec(catalog.codec(), parts.version());
         this.parts = parts;
         this.type = parts.type();
         this.journal = parts.journal();
@@ -122,6 +124,7 @@ final class Flow implements WorkflowContext {
     @Nullable Object call(ActivityMethod activity, String appId, @Nullable Object @Nullable [] arguments) {
         return call(
                 "the activity '" + activity.name() + "'",
+                appId,
                 activity.signature(),
                 arguments,
                 input -> tasks.activity(activity, appId, input));
@@ -129,6 +132,7 @@ final class Flow implements WorkflowContext {
 
     private @Nullable Object call(
             String what,
+            String appId,
             Signature signature,
             @Nullable Object @Nullable [] arguments,
             Function<String, OpenCall.Work> begin) {
@@ -138,12 +142,12 @@ final class Flow implements WorkflowContext {
         boolean isProtected = cancellation.isProtected(stack);
         cancellation.throwIfInterrupted(isProtected, null);
         int id = journal.nextId();
-        String input = write("an argument for " + what, () -> signature.writeArguments(arguments, catalog.codec()));
+        String input = write("an argument for " + what, () -> signature.writeArguments(arguments, codec.to(appId)));
         OpenCall call = new OpenCall(id, branch, isProtected, begin.apply(input));
         branches.add(call);
         Function<String, @Nullable Object> reader = json -> {
             try {
-                return signature.readResult(json, catalog.codec());
+                return signature.readResult(json, codec);
             } catch (CodecException e) {
                 throw abort.mismatch(
                         "the result of step " + id + ", " + what + ", does not fit its type: " + e.getMessage());
@@ -189,7 +193,7 @@ final class Flow implements WorkflowContext {
         beforeChange();
         String json = journal.once(() -> {
             try {
-                return new String(catalog.codec().encode(dispatcher.readOnly(code), valueType), StandardCharsets.UTF_8);
+                return new String(codec.encode(dispatcher.readOnly(code), valueType), StandardCharsets.UTF_8);
             } catch (RuntimeException e) {
                 // A replay would not see the exception.
                 throw misuse(
@@ -197,7 +201,7 @@ final class Flow implements WorkflowContext {
             }
         });
         try {
-            return catalog.codec().decode(json.getBytes(StandardCharsets.UTF_8), valueType);
+            return codec.decode(json.getBytes(StandardCharsets.UTF_8), valueType);
         } catch (CodecException e) {
             throw abort.mismatch("a value of WorkflowContext.once does not fit its type: " + e.getMessage());
         }
@@ -341,6 +345,7 @@ final class Flow implements WorkflowContext {
             }
             return call(
                     "the child workflow '" + child.name() + "'",
+                    child.appId(),
                     child.run(),
                     arguments,
                     input -> tasks.child(child, id, input));
@@ -435,8 +440,7 @@ final class Flow implements WorkflowContext {
             throw misuse("continues as new with " + arguments.length + " arguments (expected: "
                     + signature.parameters().size() + ", as its @Run method has)");
         }
-        String input =
-                write("an argument for continueAsNew", () -> signature.writeArguments(arguments, catalog.codec()));
+        String input = write("an argument for continueAsNew", () -> signature.writeArguments(arguments, codec));
         isContinuing = true;
         throw new Continuation(input);
     }

@@ -37,6 +37,7 @@ final class Interpreter implements AutoCloseable {
 
     private final Run run;
     private final Catalog catalog;
+    private final RunCodec codec;
     private final Engine engine;
     private final WorkflowClass type;
     private final Abort abort = new Abort();
@@ -82,6 +83,7 @@ final class Interpreter implements AutoCloseable {
         this.type = found;
         this.journal = new Journal(recording, abort);
         ExecutorVersion version = new ExecutorVersion(recording, journal, abort);
+        this.codec = new RunCodec(catalog.codec(), version);
         this.dispatcher = new Dispatcher(journal, abort, this::awaitEvents);
         this.branches =
                 new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), this::raised);
@@ -89,9 +91,10 @@ final class Interpreter implements AutoCloseable {
         this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
         this.runEnd = new RunEnd(run, journal, branches, cancellation, version);
         RunParts parts = new RunParts(type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd);
-        this.messages = new Messages(run, parts, catalog.codec(), recording, rejected);
+        this.messages = new Messages(run, parts, codec, recording, rejected);
         this.flow = new Flow(run, catalog, parts);
-        this.queue = new QueueEntry(run, type.queue(), catalog.queueOf(type), parts, catalog.codec());
+        this.queue = new QueueEntry(
+                run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
         journal.add(added);
     }
 
@@ -156,7 +159,7 @@ final class Interpreter implements AutoCloseable {
         try {
             Object result = type.run().invoke(Objects.requireNonNull(workflow), arguments(input));
             flow.checkIsNotContinuing();
-            String json = type.run().writeResult(result, catalog.codec());
+            String json = type.run().writeResult(result, codec.toCallerOf(run));
             runEnd.finish(() -> {});
             return end(OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED, json);
         } catch (Flow.Continuation next) {
@@ -193,7 +196,7 @@ final class Interpreter implements AutoCloseable {
 
     private @Nullable Object[] arguments(String input) {
         try {
-            return type.run().readArguments(input, catalog.codec());
+            return type.run().readArguments(input, codec);
         } catch (CodecException e) {
             throw abort.raise(new StallException(
                     StallException.Kind.MISMATCH,

@@ -112,7 +112,10 @@ final class Recorder {
                             .toList() + " of " + type.getSimpleName()
                     + " (expected: one method with @" + kind.getSimpleName() + ")");
         }
-        String input = handler.signature().writeArguments(invocations.get(0).arguments(), catalog.codec());
+        String input = handler.signature()
+                .writeArguments(
+                        invocations.get(0).arguments(),
+                        catalog.codec().to(catalog.describe(type).appId()));
         int size = StringValue.of(input).getSerializedSize();
         if (size > maxBytes) {
             throw Refusal.INVALID.exception(
@@ -145,7 +148,9 @@ final class Recorder {
                 throw new InvalidCall("the function calls " + called.name() + " after "
                         + call.handler().name() + ", which has been executed (expected: one call)");
             }
-            if (!signature.writeArguments(arguments, catalog.codec()).equals(call.input())) {
+            if (!signature
+                    .writeArguments(arguments, catalog.codec().to(call.type().appId()))
+                    .equals(call.input())) {
                 LoggerFactory.getLogger("dapr.runtime.wfengine")
                         .warn(
                                 "The function that calls {} has run a second time for its result, with other arguments, which are not sent (cure: compute them outside the function)",

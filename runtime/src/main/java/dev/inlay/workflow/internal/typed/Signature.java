@@ -5,6 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.workflow.InvalidWorkflowException;
+import dev.inlay.workflow.Workflow;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -41,7 +42,7 @@ record Signature(Method method, List<Type> parameters, Type result, Style style)
         SUSPENDING
     }
 
-    /** @param owner for the message of an error */
+    /** @param owner has or inherits the method */
     static Signature of(Class<?> owner, Method method) {
         Class<?> returned = method.getReturnType();
         Style style = KotlinMethods.isSuspending(method)
@@ -60,13 +61,26 @@ record Signature(Method method, List<Type> parameters, Type result, Style style)
                                 ? generic.getActualTypeArguments()[0]
                                 : Object.class;
                 };
-        Signature signature = new Signature(method, KotlinMethods.parameters(method), result, style);
+        Signature signature = new Signature(
+                method,
+                KotlinMethods.parameters(method).stream()
+                        .map(each -> resolve(each, owner))
+                        .toList(),
+                resolve(result, owner),
+                style);
         String problem = signature.problem();
         if (problem != null) {
             throw new InvalidWorkflowException(owner, "its method " + method.getName() + " " + problem);
         }
         method.setAccessible(true);
         return signature;
+    }
+
+    /** A handler cannot have a bare type variable, because a method that overrides it would have another {@linkplain #keyOf key}. */
+    private static Type resolve(Type type, Class<?> owner) {
+        return type instanceof TypeVariable<?> && owner.isAnnotationPresent(Workflow.class)
+                ? type
+                : InheritedType.resolve(type, owner);
     }
 
     private @Nullable String problem() {

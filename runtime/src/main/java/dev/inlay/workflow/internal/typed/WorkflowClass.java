@@ -130,6 +130,10 @@ final class WorkflowClass {
         return run.signature();
     }
 
+    Stream<Signature> signatures() {
+        return byKey.values().stream().map(Handler::signature);
+    }
+
     /** Null for a method without one of the annotations. */
     @Nullable Handler handler(Method method) {
         return byKey.get(Signature.keyOf(method));

@@ -100,7 +100,7 @@ class GeneratedProgramTests {
     private final class Driver {
 
         final Instance instance = new Instance("w");
-        private final Catalog catalog = new Catalog(INTERFACES, JSON, threads);
+        private final Catalog catalog = new Catalog(INTERFACES, new Values(JSON, "app", true), threads);
         private final Executions executions;
         private final NavigableMap<Integer, List<HistoryEvent>> due = new TreeMap<>();
         private final List<String> effects = new ArrayList<>();

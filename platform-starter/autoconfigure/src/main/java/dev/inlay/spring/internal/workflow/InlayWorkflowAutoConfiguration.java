@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.internal.DetachedThreads;
@@ -36,14 +37,18 @@ public class InlayWorkflowAutoConfiguration {
     @Bean
     @Lazy
     BeanWorkflows inlayBeanWorkflows(
-            InlayRuntime runtime, ConfigurableListableBeanFactory beans, Environment environment) {
+            InlayRuntime runtime,
+            InlayProperties properties,
+            ConfigurableListableBeanFactory beans,
+            Environment environment) {
         String name = "inlay-workflow";
         return new BeanWorkflows(
                 runtime.client(LazyWorkflows.class),
                 new ClassProxies(beans.getBeanClassLoader()),
                 VirtualThreads.areEnabled(environment)
                         ? VirtualThreads.executor(name)
-                        : Executors.newCachedThreadPool(DetachedThreads.factory(name)));
+                        : Executors.newCachedThreadPool(DetachedThreads.factory(name)),
+                Boolean.TRUE.equals(properties.workflows().strict()));
     }
 
     @Bean

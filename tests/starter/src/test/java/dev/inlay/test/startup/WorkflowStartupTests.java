@@ -12,6 +12,8 @@ import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowContext;
+import jakarta.validation.constraints.Min;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -223,5 +225,48 @@ class WorkflowStartupTests {
                         "calls Instant.now (cure: WorkflowContext.now",
                         "calls UUID.randomUUID")
                 .doesNotContain("System.getenv");
+    }
+
+    @Activities
+    static class Uploads {
+        public void upload(Runnable callback) throws IOException {}
+    }
+
+    @Workflow
+    static class Ineffective {
+        private final Uploads uploads;
+
+        Ineffective(Uploads uploads) {
+            this.uploads = uploads;
+        }
+
+        @Run
+        public int run(@Min(1) int count) {
+            try {
+                uploads.upload(null);
+                return count;
+            } catch (IOException e) {
+                return 0;
+            }
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void codeThatCannotWorkIsAWarningAndStopsTheStartWithTheNewDefaults(CapturedOutput log) {
+        String annotation = "@Min on a parameter of its method run";
+        String block = "the catch of IOException";
+        String type = "its method upload has the type java.lang.Runnable";
+
+        application(Ineffective.class, Uploads.class)
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(log.getAll()).contains(annotation, block, type);
+
+        application(Ineffective.class, Uploads.class)
+                .withPropertyValues("inlay.defaults=2")
+                .run(context -> assertThat(context).getFailure().hasMessageContainingAll(annotation, block));
+        application(Uploads.class)
+                .withPropertyValues("inlay.defaults=2")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining(type));
     }
 }

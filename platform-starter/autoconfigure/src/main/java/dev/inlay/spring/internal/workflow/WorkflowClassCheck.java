@@ -1,10 +1,12 @@
 package dev.inlay.spring.internal.workflow;
 
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Update;
+import dev.inlay.workflow.internal.typed.Findings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
@@ -25,6 +27,7 @@ import org.springframework.asm.Label;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.ResolvableType;
@@ -104,8 +107,23 @@ final class WorkflowClassCheck extends ClassVisitor {
                         entity.getSimpleName()));
     }
 
+    /** Also reports the code that would be ignored. */
+    static void checkAll(List<Class<?>> workflows, ListableBeanFactory beans) {
+        boolean isStrict = Boolean.TRUE.equals(
+                beans.getBean(InlayProperties.class).workflows().strict());
+        IgnoredAnnotations annotations = new IgnoredAnnotations(beans);
+        for (Class<?> type : workflows) {
+            check(type);
+            Findings.report(
+                    type,
+                    Stream.concat(annotations.of(type).stream(), DeadCatches.of(type).stream())
+                            .toList(),
+                    isStrict);
+        }
+    }
+
     /** Refuses injection, and logs the rest, which is harmless if it only serves a log line. */
-    static void check(Class<?> type) {
+    private static void check(Class<?> type) {
         ReflectionUtils.doWithFields(type, field -> {
             MergedAnnotations annotations = MergedAnnotations.from(field);
             if (annotations.isPresent(Autowired.class)

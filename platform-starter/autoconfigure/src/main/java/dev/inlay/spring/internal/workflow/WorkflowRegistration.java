@@ -61,7 +61,7 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         if (workflows.isEmpty() && declarations.isEmpty()) {
             return;
         }
-        workflows.forEach(WorkflowClassCheck::check);
+        WorkflowClassCheck.checkAll(workflows, beans);
         // The outbox must deliver what was committed before a crash, whether or not a bean uses the client again.
         beans.getBeanProvider(WorkflowOutbox.class).getIfAvailable();
         Scheduler created = VirtualThreads.orPool(

@@ -19,9 +19,8 @@ import java.lang.annotation.Target;
 public @interface Activity {
 
     /**
-     * The value of {@link #attempts} that retries an activity until it succeeds. When the attempts of one call have
-     * added 256 KiB to the history, which takes several hundred small attempts, the back-off grows to as much as an
-     * hour. The workflow is then shown as stalled until the activity succeeds.
+     * The value of {@link #attempts} that retries an activity until it succeeds. After several hundred failed attempts,
+     * or fewer with a large input, the workflow is shown as stalled while the retries go on.
      */
     int UNLIMITED = Integer.MAX_VALUE;
 
@@ -67,6 +66,7 @@ public @interface Activity {
     /**
      * The maximum duration of one attempt. An attempt that takes longer is interrupted and fails with a
      * {@code TimeoutException}. An attempt in another application also fails, but is not interrupted.
+     * {@code inlay.workflows.activity-stop-timeout} says how long the workflow waits for an interrupted method.
      *
      * @return the timeout, or an empty string for no limit
      */

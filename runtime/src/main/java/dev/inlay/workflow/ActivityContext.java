@@ -1,6 +1,7 @@
 package dev.inlay.workflow;
 
 import dev.inlay.workflow.internal.typed.Attempt;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +48,18 @@ public interface ActivityContext {
      * @param progress the data that a later attempt needs to resume, at most 64 KiB as JSON, or {@code null} to keep
      *     the previous progress
      * @throws IllegalStateException if the activity has no {@link Activity#heartbeatTimeout}
+     * @throws java.util.concurrent.CancellationException if the attempt has been interrupted, as after a timeout or a
+     *     cancellation. Let the exception end the method
      */
     void heartbeat(@Nullable Object progress);
+
+    /**
+     * Chooses the delay before the next attempt, in case this one fails and is retried. Use it for a {@code Retry-After}
+     * header, for example. The delay replaces the back-off once, and has no jitter.
+     *
+     * @param delay the time between the failure and the next attempt
+     */
+    default void retryAfter(Duration delay) {}
 
     /**
      * Returns the progress that was last passed to {@link #heartbeat} for this call, including by an earlier attempt or

@@ -1,5 +1,6 @@
 package dev.inlay.workflow;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,18 +22,21 @@ public final class StartOptions {
     private final @Nullable Instant startTime;
     private final boolean replacesEnded;
     private final boolean toleratesExisting;
+    private final @Nullable Duration timeout;
 
     private StartOptions(
             String id,
             Map<String, String> tags,
             @Nullable Instant startTime,
             boolean replacesEnded,
-            boolean toleratesExisting) {
+            boolean toleratesExisting,
+            @Nullable Duration timeout) {
         this.id = id;
         this.tags = tags;
         this.startTime = startTime;
         this.replacesEnded = replacesEnded;
         this.toleratesExisting = toleratesExisting;
+        this.timeout = timeout;
     }
 
     /**
@@ -48,7 +52,7 @@ public final class StartOptions {
             throw new IllegalArgumentException(
                     "the id of a workflow is empty (expected: an id, or StartOptions.withRandomId)");
         }
-        return new StartOptions(id, Map.of(), null, false, false);
+        return new StartOptions(id, Map.of(), null, false, false, null);
     }
 
     /**
@@ -57,7 +61,7 @@ public final class StartOptions {
      * @return the new options
      */
     public static StartOptions withRandomId() {
-        return new StartOptions("", Map.of(), null, false, false);
+        return new StartOptions("", Map.of(), null, false, false, null);
     }
 
     /**
@@ -71,7 +75,7 @@ public final class StartOptions {
     public StartOptions tag(String key, String value) {
         Map<String, String> more = new HashMap<>(tags);
         more.put(key, value);
-        return new StartOptions(id, Map.copyOf(more), startTime, replacesEnded, toleratesExisting);
+        return new StartOptions(id, Map.copyOf(more), startTime, replacesEnded, toleratesExisting, timeout);
     }
 
     /**
@@ -81,7 +85,7 @@ public final class StartOptions {
      * @return the new options
      */
     public StartOptions startAt(Instant time) {
-        return new StartOptions(id, tags, time, replacesEnded, toleratesExisting);
+        return new StartOptions(id, tags, time, replacesEnded, toleratesExisting, timeout);
     }
 
     /**
@@ -91,7 +95,7 @@ public final class StartOptions {
      * @return the new options
      */
     public StartOptions replaceEnded() {
-        return new StartOptions(id, tags, startTime, true, toleratesExisting);
+        return new StartOptions(id, tags, startTime, true, toleratesExisting, timeout);
     }
 
     /**
@@ -101,7 +105,7 @@ public final class StartOptions {
      * @return the new options
      */
     public StartOptions unlessExists() {
-        return new StartOptions(id, tags, startTime, replacesEnded, true);
+        return new StartOptions(id, tags, startTime, replacesEnded, true, timeout);
     }
 
     /**
@@ -113,6 +117,23 @@ public final class StartOptions {
      */
     public StartOptions queueKey(String key) {
         return tag(QUEUE_KEY, key);
+    }
+
+    /**
+     * Returns a copy of these options that overrides {@link Workflow#timeout}.
+     *
+     * @param limit the maximum duration of the workflow, from its start time
+     * @return the new options
+     * @throws IllegalArgumentException if the limit is less than a millisecond
+     */
+    public StartOptions timeout(Duration limit) {
+        return new StartOptions(
+                id, tags, startTime, replacesEnded, toleratesExisting, ActivityOptions.checked("timeout", limit));
+    }
+
+    /** {@return the maximum duration of the workflow, or {@code null} for the setting of its class} */
+    public @Nullable Duration timeout() {
+        return timeout;
     }
 
     /** {@return whether {@link #unlessExists} was chosen} */

@@ -32,7 +32,8 @@ public interface Task<T extends @Nullable Object> {
      *
      * <p>A timer ends at once. A function gets a {@link TaskCancellation} where it waits or takes its next step, and so
      * do the functions that it has started. Their activities are no longer retried, and their children in this
-     * application are cancelled. An attempt that is running is awaited, so the task can still end with its result.
+     * application are cancelled. An attempt that is running is interrupted and awaited, so the task can still end with
+     * its result.
      */
     default void cancel() {
         throw new UnsupportedOperationException("only the tasks of a WorkflowContext can be cancelled");

@@ -59,6 +59,16 @@ public @interface Workflow {
     String queue() default "";
 
     /**
+     * The maximum duration of a workflow, including its time in a queue and the runs after
+     * {@link WorkflowContext#continueAsNew}. After that, the workflow is stopped as by a cancellation, runs its
+     * compensations, and fails with a {@link WorkflowFailure} of the type {@code TimeoutException}. A change does not
+     * affect the runs that have begun.
+     *
+     * @return the timeout, such as {@code 72h}, or an empty string for no limit
+     */
+    String timeout() default "";
+
+    /**
      * On an interface, the application that runs the workflow when it is started as a child.
      *
      * @return the app id (the name) of that application, or an empty string for this application

@@ -143,6 +143,29 @@ public interface WorkflowContext {
     }
 
     /**
+     * Returns a proxy of activities whose calls have other settings, as in
+     * {@code flow.withOptions(payments, ActivityOptions.defaults().attempts(1)).charge(order)}.
+     *
+     * @param <A> the {@link Activities @Activities} type
+     * @param activities the proxy that the constructor of the workflow has got, which keeps its settings
+     * @param options the settings to override
+     * @return the new proxy
+     */
+    default <A> A withOptions(A activities, ActivityOptions options) {
+        return activities;
+    }
+
+    /**
+     * Tells whether the history is so long that a workflow with a loop should call {@link #continueAsNew}. The result is
+     * the same in each replay.
+     *
+     * @return {@code true} if the history has more than half of its maximum size, or more than 10,000 events
+     */
+    default boolean shouldContinueAsNew() {
+        return false;
+    }
+
+    /**
      * Tells whether a signal or update method is waiting, for example for an activity. A workflow with such methods
      * calls {@code flow.await(() -> !flow.hasRunningHandlers())} before it reads its fields for its result or for
      * {@link #continueAsNew}.

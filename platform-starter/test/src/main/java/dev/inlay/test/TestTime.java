@@ -4,6 +4,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import reactor.core.Exceptions;
 
 /**
  * A test bean that controls the virtual time in which jobs, reminders, timers, expiries and retries run.
@@ -74,6 +75,26 @@ public final class TestTime {
      */
     public void awaitIdle() {
         advance(Duration.ZERO);
+    }
+
+    /**
+     * Blocks until the virtual time has advanced by a duration. Call it instead of {@code Thread.sleep} in the stub of a
+     * slow activity, so that the timeout of the activity can expire, or a cancellation can interrupt it.
+     *
+     * @param duration the virtual time to wait
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public void sleep(Duration duration) throws InterruptedException {
+        try {
+            scheduler.pause(duration).block();
+        } catch (RuntimeException e) {
+            if (Exceptions.unwrap(e) instanceof InterruptedException interrupt) {
+                // Reactor has set the flag again.
+                Thread.interrupted();
+                throw interrupt;
+            }
+            throw e;
+        }
     }
 
     /**

@@ -16,6 +16,9 @@ final class Threads {
      * it is also {@code WAITING} for the lock of a logger, and until it gets a processor after the result has arrived.
      */
     static boolean isBlocked(Thread thread) {
+        if (thread.isInterrupted()) {
+            return false;
+        }
         Object blocker = LockSupport.getBlocker(thread);
         // First, because that of a CompletableFuture is also a future, which is never done.
         if (blocker instanceof ForkJoinPool.ManagedBlocker signaller) {

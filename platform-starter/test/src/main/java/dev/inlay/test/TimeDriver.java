@@ -121,7 +121,7 @@ final class TimeDriver {
                     throw activity.failure(
                             "the application is still busy at " + timeline.instant() + " after "
                                     + Durations.format(timeout) + " of real time",
-                            "let that finish, as virtual time stands still while it runs; or TestTime.setTimeout");
+                            "let that finish, as virtual time stands still while it runs; wait with TestTime.sleep; or TestTime.setTimeout");
                 }
             } catch (ExecutionException e) {
                 throw new IllegalStateException(

@@ -113,7 +113,7 @@ final class InstanceStore {
                 .switchIfEmpty(Mono.error(Refusal.RETRY::exception));
     }
 
-    /** Within a generation, the events of the history do not change. */
+    /** Within a generation, an event of the history changes only to a retry that is valid in its place. */
     private static boolean onlyGrew(String id, BackendWorkflowStateMetadata before, Optional<StateValue> after) {
         return before.getInboxLength() == 0
                 && after.isPresent()

@@ -31,15 +31,17 @@ final class Ledger {
     /** @param areAhead whether those are wanted that precede the commit, or the others */
     List<Obligation> ofStep(Instance instance, Step step, boolean areAhead) {
         Run run = step.run();
+        Commit commit = step.commit();
         return run == null
                 ? List.of()
-                : Obligations.of(instance, run, step.commit()).stream()
-                        .filter(each -> parts.effects().isNeeded(each) && areAhead == isAhead(each))
+                : Obligations.of(instance, run, commit).stream()
+                        .filter(each -> parts.effects().isNeeded(each) && areAhead == isAhead(each, commit))
                         .toList();
     }
 
-    private boolean isAhead(Obligation obligation) {
-        return parts.writesDaprReminders() && obligation.needsGuard();
+    /** If only some overwritten events were stored, the repeated step would give its tasks other ids. */
+    private boolean isAhead(Obligation obligation, Commit commit) {
+        return parts.writesDaprReminders() && obligation.needsGuard() && commit.replaced().isEmpty();
     }
 
     /** What storing these events owes: the timer of a start in the future. */
@@ -96,6 +98,11 @@ final class Ledger {
                     .map(Events::resolvedTask)
                     .filter(Objects::nonNull)
                     .forEach(task -> debts.withdraw(run, task));
+            for (HistoryEvent event : commit.replaced().values()) {
+                if (event.hasInlayRetry()) {
+                    debts.withdraw(run, event.getInlayRetry().getReplacedTask());
+                }
+            }
         }
         if (isNewRun || instance.hasEnded()) {
             debts.withdrawTasks();

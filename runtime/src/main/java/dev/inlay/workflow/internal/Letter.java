@@ -1,9 +1,15 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.protocol.internal.workflow.AttemptIds;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.StopReason;
+import dev.inlay.protocol.internal.workflow.StopReasons;
 import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.StopRules;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
 /**
@@ -30,6 +36,22 @@ record Letter(long number, Content content, @Nullable MonoSink<Void> sender) {
 
     /** Is acknowledged if the workflow has the result of this task, and refused otherwise. */
     record Inquiry(HistoryEvent task, long generation) implements Content {}
+
+    /** @param answer is complete when the letter is acknowledged */
+    record StopCheck(AttemptIds question, StopReasons.Builder answer) implements Content {
+
+        static Mono<StopReasons> ask(WorkflowActor workflow, AttemptIds question) {
+            StopReasons.Builder answer = StopReasons.newBuilder();
+            return workflow.receive(new StopCheck(question, answer)).then(Mono.fromSupplier(answer::build));
+        }
+
+        /** Fills in the answer. */
+        boolean findsStopIn(Instance instance) {
+            answer.clear();
+            question.getAttemptsList().forEach(attempt -> answer.addReasons(StopRules.reasonFor(attempt, instance)));
+            return answer.getReasonsList().stream().anyMatch(reason -> reason != StopReason.STOP_REASON_NONE);
+        }
+    }
 
     record Fork(BackendWorkflowState state) implements Content {}
 

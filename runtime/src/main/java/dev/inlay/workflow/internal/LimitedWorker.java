@@ -104,7 +104,10 @@ final class LimitedWorker implements Worker {
         // The history may change while the episode waits.
         return workflows.applyTo(name)
                 ? workflows.run(
-                        name, 0, worker.run(new Episode(episode.run(), List.copyOf(episode.past()), episode.added())))
+                        name,
+                        0,
+                        worker.run(new Episode(
+                                episode.run(), List.copyOf(episode.past()), episode.added(), episode.unacknowledged())))
                 : worker.run(episode);
     }
 

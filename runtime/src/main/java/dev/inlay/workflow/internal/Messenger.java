@@ -11,10 +11,12 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.ActivityReport;
+import dev.inlay.protocol.internal.workflow.AttemptIds;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.StopReasons;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Arrival;
@@ -146,6 +148,12 @@ final class Messenger {
                                 || !isTransient(error)
                                 || String.valueOf(error.getMessage()).contains(Protocol.NO_SUCH_METHOD),
                         false);
+    }
+
+    Mono<StopReasons> checkStops(String instanceId, AttemptIds attempts) {
+        return call("", instanceId, Protocol.CHECK_STOPS, PROTOBUF, attempts)
+                .flatMap(response -> response.body().toBytes(maxBodySize))
+                .map(body -> Protocol.parse(StopReasons.parser(), body));
     }
 
     /** Completes when the activity has its reminder. */

@@ -25,9 +25,10 @@ final class Protocol {
     static final String WAIT_FOR_STATUS = "WaitForRuntimeStatus";
     static final String EXECUTE = "Execute";
     static final String CHECK_RESULT = "InlayCheckResult";
+    static final String CHECK_STOPS = "InlayCheckStops";
     static final String REPORT_ACTIVITIES = "InlayReportActivities";
 
-    /** In the failure of daprd for one of the two. */
+    /** In the failure of daprd for one of Inlay's methods. */
     static final String NO_SUCH_METHOD = "no such method";
 
     static final String FORCE = "PurgeForce";

@@ -54,7 +54,7 @@ final class StateLayout {
     /**
      * The writes of a commit. A store with small transactions can take them in three parts.
      *
-     * @param hidden do not count until the metadata is written
+     * @param hidden can precede the metadata
      * @param atomic are written together with the metadata
      * @param obsolete do not count any more after that
      * @param metadata null to delete it
@@ -76,6 +76,8 @@ final class StateLayout {
         List<StateChange> obsolete = new ArrayList<>();
         int oldHistory = before.history().events().size();
         int first = commit.generation() == before.generation() ? oldHistory : 0;
+        // Each of them is valid without the rest of the commit, and there can be thousands.
+        commit.replaced().forEach((index, event) -> hidden.add(set(key(HISTORY, index), event)));
         int newHistory = first + commit.appended().size();
         for (int i = first; i < newHistory; i++) {
             (i < oldHistory ? atomic : hidden)

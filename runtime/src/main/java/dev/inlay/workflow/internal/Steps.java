@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.workflow.internal.core.Run;
+
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Instance;
@@ -32,6 +34,11 @@ final class Steps {
     /** An earlier activation has not finished the step for the inbox. */
     private boolean isRepetition;
 
+    /** A step has missed an event, and is taken again. Further raised events wait, so that it cannot miss another one. */
+    private boolean isCatchingUp;
+
+    private boolean isAheadSkipped;
+
     /** The scheduled start whose reminder has fired. */
     private @Nullable Instant dueStart;
 
@@ -63,26 +70,56 @@ final class Steps {
      * @param ahead see {@link RunningStep#start}
      */
     void begin(Function<Step, Mono<List<HistoryEvent>>> ahead) {
-        if (running != null) {
+        if (running != null && running.isReady() && isOutdated(running.step())) {
+            cancel();
+            isCatchingUp = true;
+        }
+        if (running != null || (isCatchingUp && parts.writesDaprReminders() && mailbox.hasAccepted())) {
             return;
         }
+        isAheadSkipped = false;
         List<HistoryEvent> pending = pending();
         boolean terminates = Step.terminates(pending);
         if (pending.isEmpty() || !isDue(pending) || (isPaused && !terminates)) {
+            isCatchingUp = false;
             return;
         }
         Step step =
-                new Step(instance.get(), pending, parts.rules(), parts.time().now());
+                new Step(instance.get(), pending, parts.rules(), parts.time().now(), isCatchingUp);
         running = new RunningStep(step, terminates, serial, parts);
         Episode episode = step.episode();
+        Function<Step, Mono<List<HistoryEvent>>> unlessOutdated = decided -> {
+            isAheadSkipped = parts.writesDaprReminders() && decided.misses(accepted());
+            return isAheadSkipped ? Mono.just(List.of()) : ahead.apply(decided);
+        };
         if (isRepetition && episode != null) {
-            running.startAfter(parts.workers().beforeRepeating(episode), ahead, () -> finish(true));
+            running.startAfter(parts.workers().beforeRepeating(episode), unlessOutdated, () -> finish(true));
         } else {
-            running.start(ahead, () -> finish(true));
+            running.start(unlessOutdated, () -> finish(true));
         }
     }
 
+    /** With Dapr's reminders, a step is final once its obligations have begun. */
+    private boolean isOutdated(Step step) {
+        return parts.writesDaprReminders()
+                ? isAheadSkipped
+                : step.misses(instance.get().inbox());
+    }
+
+    /** Whether a raised event must wait for the next commit, which could otherwise drop it from the inbox. */
+    boolean holdsRaisedEvents() {
+        if (isCatchingUp || !parts.writesDaprReminders()) {
+            return isCatchingUp;
+        } else if (running != null && running.step().episode() == null) {
+            return running.step().endsByEmbeddedCode();
+        }
+        // The step of an earlier activation may have told the parent of its end, which a further signal could change.
+        Run run = instance.get().run();
+        return isRepetition && !isPaused && run != null && parts.workers().embedsWorkflow(run.name());
+    }
+
     void finish(boolean pauses) {
+        isCatchingUp = false;
         isRepetition &= running != null && !running.hasBegun();
         running = null;
         isPaused = pauses;
@@ -126,8 +163,12 @@ final class Steps {
     }
 
     private List<HistoryEvent> pending() {
+        return parts.writesDaprReminders() ? instance.get().inbox() : accepted();
+    }
+
+    private List<HistoryEvent> accepted() {
         List<HistoryEvent> inbox = instance.get().inbox();
-        return parts.writesDaprReminders() || !mailbox.hasAccepted()
+        return !mailbox.hasAccepted()
                 ? inbox
                 : Stream.concat(inbox.stream(), mailbox.acceptedEvents().stream())
                         .toList();

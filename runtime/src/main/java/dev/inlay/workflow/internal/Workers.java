@@ -28,6 +28,16 @@ final class Workers implements Worker {
         worker.open();
     }
 
+    boolean embedsWorkflow(String name) {
+        EmbeddedWorker own = embedded;
+        return own != null && own.hasWorkflow(name);
+    }
+
+    boolean embedsActivity(String name) {
+        EmbeddedWorker own = embedded;
+        return own != null && own.hasActivity(name);
+    }
+
     int count() {
         return streams.count() + (embedded == null ? 0 : 1);
     }

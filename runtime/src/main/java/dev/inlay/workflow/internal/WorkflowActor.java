@@ -17,6 +17,7 @@ import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
+import dev.inlay.workflow.internal.core.StopRules;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import dev.inlay.workflow.internal.search.IndexDebt;
 import dev.inlay.workflow.internal.search.Indexer;
@@ -48,6 +49,7 @@ final class WorkflowActor {
             Worker worker,
             Workers workers,
             Effects effects,
+            AttemptStops stops,
             Reminders reminders,
             StatusWatchers watchers,
             Indexer indexer,
@@ -77,6 +79,7 @@ final class WorkflowActor {
     private boolean isWokenInVain;
 
     private volatile @Nullable WorkflowMetadata status;
+    private volatile boolean wantsAllAttempts;
 
     WorkflowActor(ActorKey key, RuntimeActors actors, Parts parts) {
         this.parts = parts;
@@ -111,6 +114,11 @@ final class WorkflowActor {
     /** As of the last commit; null if it is not known, or if the workflow does not exist. */
     @Nullable WorkflowMetadata status() {
         return status;
+    }
+
+    /** False if that is not known. */
+    boolean wantsAllAttempts() {
+        return wantsAllAttempts;
     }
 
     void workerConnected() {
@@ -214,6 +222,12 @@ final class WorkflowActor {
                 purge(letter, purge);
             } else if (letter.content() instanceof Letter.Fork fork) {
                 fork(letter, fork.state());
+            } else if (letter.content() instanceof Letter.StopCheck check) {
+                if (check.findsStopIn(instance)) {
+                    mailbox.answer(letter, null);
+                } else {
+                    letter.acknowledge();
+                }
             } else if (letter.content() instanceof Letter.Inquiry inquiry) {
                 mailbox.answer(
                         letter,
@@ -227,6 +241,10 @@ final class WorkflowActor {
     }
 
     private void admit(Letter letter, Arrival arrival) {
+        if (arrival.event().hasEventRaised() && steps.holdsRaisedEvents()) {
+            mailbox.hold(letter);
+            return;
+        }
         switch (admission.judge(arrival)) {
             case ACCEPT -> {
                 mailbox.accept(letter);
@@ -356,6 +374,7 @@ final class WorkflowActor {
         isWokenInVain = false;
         boolean isNew = instance.run() == null;
         boolean changesRow = indexRow.followsFrom(instance, commit);
+        boolean mayStop = StopRules.mayStop(instance, commit);
         List<Obligation> deletions = ledger.apply(instance, commit);
         if (changesRow) {
             indexRow.add(instance, isNew);
@@ -366,6 +385,9 @@ final class WorkflowActor {
             patience.reset(false);
         }
         changed();
+        if (mayStop) {
+            parts.stops().apply(instance);
+        }
         owed.forEach(each -> debts.add(each, false));
         deletions.forEach(each -> debts.add(each, false));
         mailbox.committed(letters);
@@ -373,6 +395,7 @@ final class WorkflowActor {
 
     private void changed() {
         admission = newAdmission();
+        wantsAllAttempts = !StopRules.mayStop(instance);
         store.state().holds(instance.bytes() == 0 ? 0 : instance.bytes() + OWN_BYTES);
         if (instance.exists()) {
             WorkflowMetadata current = instance.metadata();
@@ -457,6 +480,7 @@ final class WorkflowActor {
         if (ending == null) {
             ending = reason;
             status = null;
+            wantsAllAttempts = false;
             patience.reset(false);
             steps.cancel();
             debts.withdrawAll();

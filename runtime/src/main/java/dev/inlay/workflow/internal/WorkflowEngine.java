@@ -26,6 +26,7 @@ public final class WorkflowEngine {
     private final Hindrances hindrances;
     private final Workers workers;
     private final LocalActivities activities;
+    private final AttemptStops stops;
     private final WorkflowHost workflows;
     private final Hosting hosting;
     private final Workflows client;
@@ -63,8 +64,9 @@ public final class WorkflowEngine {
         Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);
         WorkflowAccess access = new WorkflowAccess(
                 context.app(), policies, actor -> InstanceStore.peek(actor, actors), observer.listener());
+        this.stops = new AttemptStops(worker, workers, messenger, this::findActive, actors::areShared, time);
         this.activities = new LocalActivities(
-                worker, messenger, this::findActive, hindrances, LimitedWorker.activitySlots(settings), time);
+                stops, messenger, this::findActive, hindrances, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, workers, time);
         Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
         this.search = new WorkflowSearch(indexer);
@@ -72,11 +74,15 @@ public final class WorkflowEngine {
                 actors,
                 new WorkflowActor.Parts(
                         new Step.Rules(
-                                context.app().appId(), context.app().namespaceOrDefault(), context.maxBodySize()),
+                                context.app().appId(),
+                                context.app().namespaceOrDefault(),
+                                context.maxBodySize(),
+                                workers::embedsWorkflow),
                         settings.writesDaprReminders(),
                         worker,
                         workers,
                         effects,
+                        stops,
                         reminders,
                         watchers,
                         indexer,
@@ -183,6 +189,7 @@ public final class WorkflowEngine {
         workers.close();
         watchers.close();
         activities.close();
+        stops.close();
         hosting.close();
     }
 }

@@ -7,6 +7,7 @@ import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.protocol.internal.workflow.ActivityReport;
+import dev.inlay.protocol.internal.workflow.AttemptIds;
 import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.DurableTimer;
@@ -109,6 +110,9 @@ final class WorkflowHost implements ActorHosts.Streaming {
                     send(
                             actor,
                             new Letter.Inquiry(Protocol.parse(HistoryEvent.parser(), request), generation(request)));
+                case Protocol.CHECK_STOPS ->
+                    Letter.StopCheck.ask(actor, Protocol.parse(AttemptIds.parser(), request))
+                            .map(answer -> Protocol.response(answer.toByteArray()));
                 case Protocol.PURGE ->
                     send(actor, new Letter.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION)));
                 case Protocol.PURGE_TREE ->

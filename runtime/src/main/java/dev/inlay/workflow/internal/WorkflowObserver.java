@@ -130,7 +130,11 @@ final class WorkflowObserver {
                         task.getTaskScheduledBuilder().setParentTraceContext(own);
                     }
                     return worker.run(new Activity(
-                                    activity.instanceId(), activity.generation(), activity.executionId(), task.build()))
+                                    activity.instanceId(),
+                                    activity.generation(),
+                                    activity.executionId(),
+                                    task.build(),
+                                    activity.stop()))
                             .doOnNext(reply -> {
                                 if (reply.hasFailureDetails()) {
                                     WorkflowSpans.fail(span, reply.getFailureDetails());

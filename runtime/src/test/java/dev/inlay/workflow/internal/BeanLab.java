@@ -6,6 +6,7 @@ import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.workflow.Activities;
+import dev.inlay.workflow.ActivityContext;
 import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
@@ -21,6 +22,7 @@ import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.Proxies;
 import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.StopPolicy;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -69,6 +71,7 @@ final class BeanLab implements AutoCloseable {
     /** For the next deployment. */
     Map<String, QueueSettings> queues = Map.of();
 
+    StopPolicy stops = new StopPolicy(null, null);
     Duration stepTime = Duration.ZERO;
 
     private List<Class<?>> classes = List.of(Scripted.class);
@@ -94,6 +97,9 @@ final class BeanLab implements AutoCloseable {
     interface ChangedShop {
 
         int echo(String text);
+
+        @dev.inlay.workflow.Activity(attempts = dev.inlay.workflow.Activity.UNLIMITED)
+        String insist(String text);
 
         @dev.inlay.workflow.Activity(attempts = 1, timeout = "5s")
         String slow(String text);
@@ -191,6 +197,9 @@ final class BeanLab implements AutoCloseable {
             @Override
             public String echo(String text) {
                 calls.add(text);
+                if (text.equals("throttled")) {
+                    ActivityContext.current().retryAfter(Duration.ofMinutes(10));
+                }
                 if (failing.contains(text)) {
                     throw new IllegalStateException(
                             text + " is broken", text.equals("commit") ? new IOException("the disk is full") : null);
@@ -221,7 +230,8 @@ final class BeanLab implements AutoCloseable {
                         classes,
                         List.of(new ActivityBean(Shop.class, shop, method -> null)),
                         queues,
-                        Schedulers.immediate());
+                        Schedulers.immediate(),
+                        stops);
         return new OnOneThread(worker, instance.network, () -> Mono.delay(stepTime, lab.clock));
     }
 

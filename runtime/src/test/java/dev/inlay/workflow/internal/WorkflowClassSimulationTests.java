@@ -51,6 +51,8 @@ class WorkflowClassSimulationTests {
     private static void assertFinishes(BeanLab beans) {
         beans.lab.pass(Duration.ofMinutes(10));
         beans.repeat(client -> client.update(Script.class, "w", "once", script -> script.addChecked("signal")));
+        // A crash could hit the instance that waits for the result.
+        beans.lab.pass(Duration.ofMinutes(2));
         assertThat(beans.result("w")).isEqualTo(RESULT);
         beans.lab.pass(Duration.ofMinutes(3));
         assertThat(beans.lab.scheduler.names()).isEmpty();

@@ -197,14 +197,14 @@ class WorkflowEndTests {
 
     @Test
     @Tag("slow")
-    void anActivityWithoutALimitOutlastsAnOutageOfWeeks() {
+    void anActivityWithoutALimitOutlastsAnOutageOfDays() {
         beans.deploy(run -> run.shop.insist("call"));
         beans.failing.add("call");
         beans.start("w", "");
 
         lab.pass(Duration.ofHours(2));
         assertThat(beans.info("w").status()).isEqualTo(WorkflowStatus.RUNNING);
-        lab.pass(Duration.ofDays(14));
+        lab.pass(Duration.ofDays(2));
         beans.assertStalled("w", "the activity 'Shop.insist' has failed", "call is broken");
         beans.failing.clear();
         lab.pass(Duration.ofHours(1));

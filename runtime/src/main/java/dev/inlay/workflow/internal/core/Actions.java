@@ -54,7 +54,7 @@ final class Actions {
                 event.setChildWorkflowInstanceCreated(child(action.getId(), action.getCreateChildWorkflow(), run));
             default -> event.setExecutionCompleted(end(action.getCompleteWorkflow()));
         }
-        return event.build();
+        return (action.hasInlayRetry() ? event.setInlayRetry(action.getInlayRetry()) : event).build();
     }
 
     private static TaskRouter routerOf(WorkflowAction action) {
@@ -71,6 +71,9 @@ final class Actions {
                 .setName(action.getName())
                 .setTaskExecutionId(action.getTaskExecutionId())
                 .setInlayRetries(action.getInlayRetries());
+        if (action.hasInlayTimeouts()) {
+            event.setInlayTimeouts(action.getInlayTimeouts());
+        }
         if (action.hasVersion()) {
             event.setVersion(action.getVersion());
         }
@@ -134,10 +137,11 @@ final class Actions {
                 .clearInlayNotes()
                 .putAllTags(notes.getTagsMap())
                 .setWorkflowInstance(derived(run.instanceId(), run, "next"));
-        if (notes.getRepliesCount() > 0 || !notes.getTicket().isEmpty()) {
+        if (notes.getRepliesCount() > 0 || !notes.getTicket().isEmpty() || notes.getDeadlineMillis() > 0) {
             start.getInlayNotesBuilder()
                     .addAllReplies(notes.getRepliesList())
                     .setTicket(notes.getTicket())
+                    .setDeadlineMillis(notes.getDeadlineMillis())
                     .addAllPermits(notes.getPermitsList());
         }
         if (action.hasResult()) {

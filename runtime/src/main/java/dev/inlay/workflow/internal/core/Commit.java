@@ -4,6 +4,7 @@ import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.RecentEvents;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,24 @@ import org.jspecify.annotations.Nullable;
  * @param appended to the history
  * @param inbox all of it, after the change
  * @param recentEvents for a new generation; null to leave them
+ * @param replaced the events of the history that are overwritten, by their indexes; see {@link Replacements}
  */
 public record Commit(
         long generation,
         List<HistoryEvent> appended,
         List<HistoryEvent> inbox,
         @Nullable StringValue customStatus,
-        @Nullable RecentEvents recentEvents) {
+        @Nullable RecentEvents recentEvents,
+        Map<Integer, HistoryEvent> replaced) {
+
+    public Commit(
+            long generation,
+            List<HistoryEvent> appended,
+            List<HistoryEvent> inbox,
+            @Nullable StringValue customStatus,
+            @Nullable RecentEvents recentEvents) {
+        this(generation, appended, inbox, customStatus, recentEvents, Map.of());
+    }
 
     /** Adds events to the inbox. */
     public static Commit store(Instance instance, List<HistoryEvent> events) {
@@ -42,6 +54,7 @@ public record Commit(
                         appended,
                         Stream.concat(inbox.stream(), events.stream()).toList(),
                         customStatus,
-                        recentEvents);
+                        recentEvents,
+                        replaced);
     }
 }

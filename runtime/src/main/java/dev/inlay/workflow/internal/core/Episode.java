@@ -7,5 +7,6 @@ import java.util.List;
  * What the code of a workflow runs on: it replays the past events, and then acts on the new ones.
  *
  * @param past a view, which changes with the next commit
+ * @param unacknowledged how many events at the end of {@code added} are not stored, so that their senders can still be refused
  */
-public record Episode(Run run, List<HistoryEvent> past, List<HistoryEvent> added) {}
+public record Episode(Run run, List<HistoryEvent> past, List<HistoryEvent> added, int unacknowledged) {}

@@ -27,6 +27,12 @@ public final class Events {
     /** The type of the failure of a task that an access policy forbids. */
     public static final String DENIED = "WorkflowAccessPolicyDenied";
 
+    /** The name of the raised event that cancels a workflow class. */
+    public static final String CANCEL = "inlay.cancel";
+
+    /** The name of the timer that limits a workflow class. */
+    public static final String DEADLINE = "workflow timeout";
+
     /** A timestamp of protobuf is in the years 1 to 9999. */
     private static final long FIRST_SECOND = -62_135_596_800L;
 
@@ -72,6 +78,10 @@ public final class Events {
     /** Whether the event begins a task: an activity, a timer or a child. Its id is that of the task. */
     public static boolean isTask(HistoryEvent event) {
         return event.hasTaskScheduled() || event.hasTimerCreated() || event.hasChildWorkflowInstanceCreated();
+    }
+
+    public static boolean isCancellation(HistoryEvent event) {
+        return event.getEventRaised().getName().equals(CANCEL);
     }
 
     /** The id of the task whose result the event is; null for other events. */

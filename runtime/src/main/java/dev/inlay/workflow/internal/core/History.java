@@ -5,6 +5,7 @@ import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.StepNotes;
+import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.protocol.internal.workflow.TimerCreatedEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowVersion;
 import java.util.ArrayDeque;
@@ -39,6 +40,7 @@ public final class History {
     private final Set<Integer> earlyResults = new HashSet<>();
     private final Set<Integer> refusedChildren = new HashSet<>();
     private final Map<String, String> tags = new HashMap<>();
+    private final Map<Integer, StopReason> stops = new HashMap<>();
     private @Nullable HistoryEvent start;
     private @Nullable HistoryEvent end;
     private @Nullable HistoryEvent termination;
@@ -48,6 +50,8 @@ public final class History {
     private int nextId;
     private int stallsInARow;
     private long bytes;
+    private long bytesAtCancellation;
+    private int lastReplacement;
 
     /** @return the timers that the event has made obsolete */
     List<HistoryEvent> add(HistoryEvent event) {
@@ -55,6 +59,9 @@ public final class History {
         stallsInARow = event.hasExecutionStalled() ? stallsInARow + 1 : 0;
         bytes += Events.size(event);
         nextId = Math.max(nextId, event.getEventId() + 1);
+        if (bytesAtCancellation == 0 && isCancelledBy(event)) {
+            bytesAtCancellation = bytes;
+        }
         Integer resolved = Events.resolvedTask(event);
         if (resolved != null) {
             if (openTasks.remove(resolved) == null && !tasks.containsKey(resolved)) {
@@ -65,7 +72,7 @@ public final class History {
             if (!hasEarlyResult(event.getEventId())) {
                 openTasks.put(event.getEventId(), event);
             }
-            tasks.put(event.getEventId(), event);
+            addTask(event);
         }
         switch (event.getEventTypeCase()) {
             case EXECUTIONSTARTED -> {
@@ -98,7 +105,49 @@ public final class History {
         return List.of();
     }
 
+    private void addTask(HistoryEvent task) {
+        tasks.put(task.getEventId(), task);
+        if (task.hasInlayRetry()) {
+            lastReplacement = Math.max(lastReplacement, task.getEventId());
+        }
+    }
+
+    /** See {@link Replacements}. */
+    void replace(int index, HistoryEvent event) {
+        HistoryEvent previous = events.set(index, event);
+        bytes += Events.size(event) - Events.size(previous);
+        if (Events.isTask(event)) {
+            tasks.remove(previous.getEventId());
+            openTasks.remove(previous.getEventId());
+            openTasks.put(event.getEventId(), event);
+            nextId = Math.max(nextId, event.getEventId() + 1);
+            addTask(event);
+        }
+    }
+
+    /** Whether the task with this id has had its result, and a retry has overwritten it. */
+    boolean isReplaced(int id) {
+        return id < lastReplacement && !tasks.containsKey(id);
+    }
+
+    /** The attempts that the code no longer wants, by their task ids. */
+    Map<Integer, StopReason> stops() {
+        return stops;
+    }
+
+    /** Whether the event is a cancellation or the workflow's timeout. */
+    boolean isCancelledBy(HistoryEvent event) {
+        HistoryEvent timer = event.hasTimerFired() ? tasks.get(event.getTimerFired().getTimerId()) : null;
+        return timer == null ? Events.isCancellation(event) : timer.getTimerCreated().getName().equals(Events.DEADLINE);
+    }
+
+    /** 0 if the workflow is not cancelled. */
+    long bytesAtCancellation() {
+        return bytesAtCancellation;
+    }
+
     private List<HistoryEvent> addNotes(StepNotes notes) {
+        stops.putAll(notes.getStoppedTasksMap());
         tags.putAll(notes.getTagsMap());
         isQueued = notes.getIsQueued() || (isQueued && !notes.getIsAdmitted());
         if (notes.getCancelledTimersCount() == 0) {

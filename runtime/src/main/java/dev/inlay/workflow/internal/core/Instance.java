@@ -47,6 +47,7 @@ public final class Instance {
             recentEvents = commit.recentEvents();
             raised = new RaisedEvents(recentEvents);
         }
+        commit.replaced().forEach(history::replace);
         for (HistoryEvent event : commit.appended()) {
             obsolete.addAll(history.add(event));
             raised.add(event);
@@ -112,8 +113,10 @@ public final class Instance {
     public boolean hasResultOf(HistoryEvent task, long of) {
         Integer id = task.getEventId();
         HistoryEvent stored = history.task(id);
+        if (stored == null) {
+            return of == generation && history.isReplaced(id);
+        }
         return of == generation
-                && stored != null
                 && Events.isSameActivity(task, stored)
                 && (history.openTask(id) == null
                         || inbox.stream().anyMatch(event -> id.equals(Events.resolvedTask(event))));

@@ -46,6 +46,12 @@ public final class Obligations {
                     ? before.history().openTasks()
                     : Stream.empty();
             addEnd(owed, run, end, isRecursive, open.filter(isOpen));
+        } else {
+            for (HistoryEvent event : commit.replaced().values()) {
+                if (Events.isTask(event) && !cancelled.contains(event.getEventId())) {
+                    owed.add(begin(run, event));
+                }
+            }
         }
         return owed;
     }

@@ -18,8 +18,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,23 +37,25 @@ public final class Step {
     /** When a workflow has continued as new so often in a row, there is a commit, so that a workflow in a tight loop still gets its events. */
     private static final int MAX_CONTINUATIONS = 20;
 
-    /** Of {@link Rules#maxBytes}. The rest is for the message around the events. */
-    private static final double MAX_SHARE_OF_EVENTS = 0.95;
-
     /** The message of an exception can differ in each attempt, which must not fill the history. */
     private static final int MAX_STALLS_IN_A_ROW = 10;
 
     /** The event that opens a step, and the start. */
     private static final int BEGINNING = 2;
 
-    /** @param maxBytes of a message to a worker */
-    public record Rules(String appId, String namespace, long maxBytes) {}
+    /**
+     * @param maxBytes of a message to a worker
+     * @param isEmbedded whether a workflow class in this process has the name
+     */
+    public record Rules(String appId, String namespace, long maxBytes, Predicate<String> isEmbedded) {}
 
     /** @param activity empty for the history */
     public record Payload(String activity, long bytes) {}
 
     private final Instance instance;
     private final Rules rules;
+    private final HistoryLimit limit;
+    private final boolean takesAll;
     private final List<Payload> payloads = new ArrayList<>();
 
     /** The pending events that this step has taken, from their beginning. */
@@ -65,6 +69,7 @@ public final class Step {
     private @Nullable Run run;
     private @Nullable Episode episode;
     private List<HistoryEvent> appended = List.of();
+    private Map<Integer, HistoryEvent> replaced = Map.of();
 
     /** The first events of a generation that has not begun. */
     private List<HistoryEvent> carried = List.of();
@@ -74,13 +79,23 @@ public final class Step {
 
     /** @param pending the inbox, and then the events that are accepted but not stored */
     public Step(Instance instance, List<HistoryEvent> pending, Rules rules, Instant now) {
+        this(instance, pending, rules, now, false);
+    }
+
+    /** @param takesAll whether the history may exceed its limit, for a step that replaces one that {@link #misses} an event */
+    public Step(Instance instance, List<HistoryEvent> pending, Rules rules, Instant now, boolean takesAll) {
+        this.takesAll = takesAll;
         this.instance = instance;
         this.rules = rules;
         this.generation = instance.generation();
         this.past = instance.history();
         this.customStatus = instance.customStatus();
-        this.taken = List.copyOf(pending);
         HistoryEvent start = past.start() == null ? Instance.startAmong(pending) : past.start();
+        this.limit = new HistoryLimit(
+                rules.maxBytes(),
+                start != null
+                        && rules.isEmbedded().test(start.getExecutionStarted().getName()));
+        this.taken = limit.withFewStackTraces(past, pending);
         if (start == null || instance.hasEnded()) {
             return;
         }
@@ -89,10 +104,10 @@ public final class Step {
             terminate(usable(pending), now);
             return;
         }
-        taken = taken.subList(0, Math.min(firstEarlyResult(pending), fitting(pending)));
+        taken = taken.subList(0, Math.min(firstEarlyResult(pending), fitting(taken)));
         List<HistoryEvent> events = usable(taken);
         if (!events.isEmpty()) {
-            begin(run, events, now);
+            begin(run, events, takesAll ? 0 : Math.max(0, taken.size() - instance.inbox().size()), now);
         }
     }
 
@@ -114,13 +129,18 @@ public final class Step {
     /** How many events the history has room for, and at least one. The workflow may continue as new on those, as after a long stall. */
     private int fitting(List<HistoryEvent> pending) {
         long bytes = past.bytes();
+        double maxBytes = maxHistoryBytes(pending);
         for (int i = 0; i < pending.size(); i++) {
             bytes += Events.size(pending.get(i));
-            if (i > 0 && bytes > rules.maxBytes() * MAX_SHARE_OF_EVENTS) {
+            if (i > 0 && bytes > maxBytes) {
                 return i;
             }
         }
         return pending.size();
+    }
+
+    private double maxHistoryBytes(List<HistoryEvent> pending) {
+        return takesAll ? Double.MAX_VALUE : limit.of(past, pending);
     }
 
     /** daprd stores events without checking them. */
@@ -162,25 +182,27 @@ public final class Step {
     }
 
     /** The first event of each step gives the workflow's code its time. */
-    private static List<HistoryEvent> opened(List<HistoryEvent> events, Instant now) {
+    private List<HistoryEvent> opened(List<HistoryEvent> events, Instant now) {
         List<HistoryEvent> all = new ArrayList<>(events.size() + 2);
-        all.add(Events.at(now)
-                .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
-                .build());
+        WorkflowStartedEvent.Builder opening = WorkflowStartedEvent.newBuilder();
+        if (limit.isLong(past)) {
+            opening.getInlayNotesBuilder().setIsHistoryLong(true);
+        }
+        all.add(Events.at(now).setWorkflowStarted(opening).build());
         all.addAll(events);
         return all;
     }
 
-    private void begin(Run current, List<HistoryEvent> events, Instant now) {
-        if (fits(new Payload("", past.bytes() + Events.size(events)), now)) {
-            episode = new Episode(current, past.events(), opened(events, now));
+    private void begin(Run current, List<HistoryEvent> events, int unacknowledged, Instant now) {
+        if (fits(new Payload("", past.bytes() + Events.size(events)), maxHistoryBytes(events), now)) {
+            episode = new Episode(current, past.events(), opened(events, now), unacknowledged);
         }
     }
 
     /** Otherwise the workflow stalls. The description has no size, so that further events do not add another stall. */
-    private boolean fits(Payload payload, Instant now) {
+    private boolean fits(Payload payload, double maxBytes, Instant now) {
         payloads.add(payload);
-        if (payload.bytes() > rules.maxBytes() * MAX_SHARE_OF_EVENTS) {
+        if (payload.bytes() > maxBytes) {
             stall(
                     StalledReason.PAYLOAD_SIZE_EXCEEDED,
                     (payload.activity().isEmpty()
@@ -222,7 +244,8 @@ public final class Step {
             return;
         }
         customStatus = response.hasCustomStatus() ? response.getCustomStatus() : null;
-        List<HistoryEvent> events = new ArrayList<>(replied.added());
+        List<HistoryEvent> events = new ArrayList<>(
+                withoutUnseenCalls(replied, response.getInlayNotes().getUnseenEvents()));
         events.set(0, withNotes(withVersion(events.get(0), response.getVersion()), response));
         for (WorkflowAction action : checked(response.getActionsList())) {
             CompleteWorkflowAction end = action.getCompleteWorkflow();
@@ -236,7 +259,10 @@ public final class Step {
             if (action.hasCompleteWorkflow()) {
                 break;
             } else if (action.hasScheduleTask()
-                    && !fits(new Payload(action.getScheduleTask().getName(), Events.size(event)), now)) {
+                    && !fits(
+                            new Payload(action.getScheduleTask().getName(), Events.size(event)),
+                            limit.ofMessage(),
+                            now)) {
                 return;
             }
         }
@@ -246,7 +272,45 @@ public final class Step {
                     .setExecutionStalled(ExecutionStalledEvent.newBuilder().setDescription(stallAfterwards))
                     .build());
         }
-        appended = events;
+        Replacements stored = Replacements.of(past, events);
+        appended = stored.appended();
+        replaced = stored.replaced();
+    }
+
+    /** A call that has come too late for the code is not taken, so that its sender learns that the workflow has ended. */
+    private List<HistoryEvent> withoutUnseenCalls(Episode last, int unseen) {
+        List<HistoryEvent> added = last.added();
+        for (int i = added.size() - Math.min(unseen, last.unacknowledged()); i < added.size(); i++) {
+            if (added.get(i).getEventRaised().hasInlayCall()) {
+                taken = taken.subList(0, taken.lastIndexOf(added.get(i)));
+                return added.subList(0, i);
+            }
+        }
+        return added;
+    }
+
+    /** Whether the code of a workflow class has ended the workflow in this step. */
+    public boolean endsByEmbeddedCode() {
+        return limit.isEmbedded() && ends() && !terminates(taken);
+    }
+
+    private boolean ends() {
+        return !appended.isEmpty() && appended.get(appended.size() - 1).hasExecutionCompleted();
+    }
+
+    /**
+     * Whether the commit would drop a raised event, or begin work after a cancellation.
+     *
+     * @param pending as in the constructor, with the events that have come since
+     */
+    public boolean misses(List<HistoryEvent> pending) {
+        if (!limit.isEmbedded() || takesAll || isStalled() || pending.size() <= taken.size()) {
+            return false;
+        }
+        Stream<HistoryEvent> rest = pending.stream().skip(taken.size());
+        return ends()
+                ? endsByEmbeddedCode() && rest.anyMatch(HistoryEvent::hasEventRaised)
+                : past.bytesAtCancellation() == 0 && rest.anyMatch(past::isCancelledBy);
     }
 
     private static HistoryEvent withNotes(HistoryEvent opening, WorkflowResponse response) {
@@ -255,7 +319,10 @@ public final class Step {
         }
         HistoryEvent.Builder noted = opening.toBuilder();
         noted.getWorkflowStartedBuilder()
-                .setInlayNotes(response.getInlayNotes().toBuilder().clearStall());
+                .getInlayNotesBuilder()
+                .mergeFrom(response.getInlayNotes())
+                .clearStall()
+                .clearUnseenEvents();
         return noted.build();
     }
 
@@ -286,7 +353,8 @@ public final class Step {
                 .addAllPatches(reported.getPatchesList().subList(past.patches().size(), reported.getPatchesCount()));
         return version.hasName() || version.getPatchesCount() > 0
                 ? opening.toBuilder()
-                        .setWorkflowStarted(WorkflowStartedEvent.newBuilder().setVersion(version))
+                        .setWorkflowStarted(
+                                opening.getWorkflowStarted().toBuilder().setVersion(version))
                         .build()
                 : opening;
     }
@@ -300,7 +368,7 @@ public final class Step {
         recentEvents = instance.raised().recent(taken, now);
         run = new Run(instance.id(), generation, start.getExecutionStarted());
         if (++continuations < MAX_CONTINUATIONS) {
-            begin(run, events, now);
+            begin(run, events, 0, now);
         } else {
             carried = events;
         }
@@ -368,7 +436,7 @@ public final class Step {
     public Commit commit() {
         List<HistoryEvent> inbox = instance.inbox();
         Stream<HistoryEvent> rest = inbox.stream().skip(taken.size());
-        if (!appended.isEmpty() && appended.get(appended.size() - 1).hasExecutionCompleted()) {
+        if (ends()) {
             rest = Stream.empty();
         } else if (generation != instance.generation()) {
             rest = rest.filter(event -> Events.resolvedTask(event) == null);
@@ -378,6 +446,7 @@ public final class Step {
                 isBeginningStored ? appended.subList(BEGINNING, appended.size()) : appended,
                 Stream.concat(carried.stream(), rest).toList(),
                 customStatus,
-                recentEvents);
+                recentEvents,
+                replaced);
     }
 }

@@ -4,13 +4,14 @@ import com.google.protobuf.StringValue;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RetryState;
 import dev.inlay.protocol.internal.workflow.ScheduleTaskAction;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
-import dev.inlay.protocol.internal.workflow.TimerCreatedEvent;
 import dev.inlay.protocol.internal.workflow.TimerOriginActivityRetry;
 import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.workflow.ActivityFailure;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.TaskCancellation;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
@@ -18,22 +19,21 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts of one call of an activity, with the timers between them, as Dapr's SDKs store them. A replay follows the history instead of the
- * settings, so those can be changed. Only for the code of the workflow.
+ * The attempts of one call of an activity, with the timers between them. They are appended to the history as in Dapr's SDKs, until {@link Retries}
+ * lets each overwrite the one before. A replay follows the history instead of the settings, so those can be changed. Only for the code of the workflow.
  */
 final class ActivityCall implements OpenCall.Work {
 
     /** The name of the timer that limits an attempt in another application. In this one, the worker does. */
     private static final String TIMEOUT = "activity timeout";
 
-    /** An activity that keeps failing is retried this rarely in the end, so that the history lasts for weeks. */
+    /** For a compensation after its regular attempts, and for attempts that make the history grow. */
     private static final Backoff OF_STALLED = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1), 2);
 
-    /** Each attempt adds its input, its failure and a timer to the history. After these two, the activity counts as stalled. */
+    /** After so many bytes of attempts, overwritten ones included, and so many attempts, the activity counts as stalled. */
     private static final int MAX_QUICK_BYTES = 256 << 10;
 
     private static final int MIN_QUICK_ATTEMPTS = 10;
@@ -41,23 +41,32 @@ final class ActivityCall implements OpenCall.Work {
     /** The size of an attempt's events without their payloads. */
     private static final int ATTEMPT_BYTES = 400;
 
+    /** Of the failure in a timer that overwrites its attempt, so that it needs little more space than that. */
+    private static final int MAX_KEPT_MESSAGE = 120;
+
     private static final int NONE = -1;
 
     /**
      * What is called.
      *
      * @param appId empty for this application
+     * @param options what differs from the settings of the method, which the worker does not know
      */
-    record Request(ActivityMethod activity, String appId, String input, boolean isCompensation) {}
+    record Request(
+            ActivityMethod activity, String appId, String input, boolean isCompensation, ActivityOptions options) {}
 
     private final Request request;
     private final Journal journal;
     private final Dispatcher dispatcher;
-    private final Consumer<ActivityCall> onStall;
+    private final Retries retries;
     private final Outcome outcome = new Outcome();
     private String executionId = "";
     private long jitterSeed;
     private int taskId;
+
+    /** The id of the latest task that was appended. */
+    private int place;
+
     private int attempts;
     private int stalledAttempts;
     private long bytes;
@@ -66,23 +75,80 @@ final class ActivityCall implements OpenCall.Work {
     private boolean isAbandoned;
     private TaskFailureDetails lastFailure = TaskFailureDetails.getDefaultInstance();
 
-    ActivityCall(Request request, Journal journal, Dispatcher dispatcher, Consumer<ActivityCall> onStall) {
+    ActivityCall(Request request, Journal journal, Dispatcher dispatcher, Retries retries) {
         this.request = request;
         this.journal = journal;
         this.dispatcher = dispatcher;
-        this.onStall = onStall;
+        this.retries = retries;
     }
 
     void begin(Run run) {
         jitterSeed = run.instanceId().hashCode();
         executionId = journal.isDecided()
-                ? journal.nextRecorded().getTaskScheduled().getTaskExecutionId()
+                ? executionIdOf(journal.nextRecorded())
                 : run.executionId() + ":" + journal.nextId();
         attempt();
     }
 
+    private static String executionIdOf(HistoryEvent task) {
+        return task.hasTaskScheduled()
+                ? task.getTaskScheduled().getTaskExecutionId()
+                : task.getTimerCreated().getActivityRetry().getTaskExecutionId();
+    }
+
+    /** Goes on from a retry that has overwritten earlier tasks, if the history has one next. */
+    private boolean skipsToLatestRetry() {
+        if (!journal.isDecided() || !journal.nextRecorded().hasInlayRetry()) {
+            return false;
+        }
+        HistoryEvent task = journal.takeRetry(request.activity().name());
+        RetryState state = task.getInlayRetry();
+        taskId = task.getEventId();
+        place = state.getPlace();
+        attempts = state.getAttempts();
+        stalledAttempts = state.getStalledAttempts();
+        backoffTimer = task.hasTimerCreated() && !journal.isWithdrawn(taskId) ? taskId : NONE;
+        if (isInBackoff()) {
+            lastFailure = Events.failure(state.getErrorType(), state.getErrorMessage());
+        }
+        if (stalledAttempts > 0) {
+            retries.stalled.add(this);
+        }
+        retries.replayOverwriting();
+        dispatcher.expect(taskId, task.hasTimerCreated() ? fired -> attempt() : this::ended);
+        return true;
+    }
+
+    /** An attempt in another application that has a timeout is two tasks. */
+    private boolean canOverwrite() {
+        return retries.canOverwrite() && timeoutTimer == NONE && remoteTimeout() == null;
+    }
+
+    private @Nullable Duration remoteTimeout() {
+        return request.appId().isEmpty() ? null : request.activity().timeout();
+    }
+
+    /** Decides where the next task is stored. Returns whether it overwrites the previous one. */
+    private boolean follow(int previous, WorkflowAction.Builder action) {
+        // A replay reads the queue from the first attempt to enter it.
+        boolean isNeeded = attempts == 1 && request.activity().name().equals(QueueActivities.ENTER.name());
+        if (!isNeeded && canOverwrite() && retries.overwrites(previous)) {
+            action.getInlayRetryBuilder()
+                    .setPlace(place)
+                    .setReplacedTask(previous)
+                    .setAttempts(attempts)
+                    .setStalledAttempts(stalledAttempts);
+        } else {
+            place = journal.nextId();
+        }
+        return action.hasInlayRetry();
+    }
+
     private void attempt() {
-        backoffTimer = NONE;
+        timeoutTimer = NONE;
+        if (skipsToLatestRetry()) {
+            return;
+        }
         WorkflowAction.Builder action = WorkflowAction.newBuilder();
         ScheduleTaskAction.Builder task = action.getScheduleTaskBuilder()
                 .setName(request.activity().name())
@@ -94,8 +160,18 @@ final class ActivityCall implements OpenCall.Work {
         if (!request.appId().isEmpty()) {
             action.getRouterBuilder().setTargetAppID(request.appId());
         }
+        if (request.options().timeout() != null) {
+            task.getInlayTimeoutsBuilder()
+                    .setTimeoutMillis(request.options().timeout().toMillis());
+        }
+        if (request.options().heartbeatTimeout() != null) {
+            task.getInlayTimeoutsBuilder()
+                    .setHeartbeatMillis(request.options().heartbeatTimeout().toMillis());
+        }
+        follow(backoffTimer, action);
+        backoffTimer = NONE;
         taskId = dispatcher.begin(action, this::ended);
-        Duration timeout = request.appId().isEmpty() ? null : request.activity().timeout();
+        Duration timeout = remoteTimeout();
         if (journal.isDecided()
                 ? journal.nextRecorded().getTimerCreated().getName().equals(TIMEOUT)
                 : timeout != null) {
@@ -124,28 +200,55 @@ final class ActivityCall implements OpenCall.Work {
         boolean isRegular = attempts < activity.attempts()
                 && !failure.getIsNonRetriable()
                 && activity.isRetriedAfter(failure.getErrorType());
-        TimerCreatedEvent recorded = journal.nextRecorded().getTimerCreated();
+        HistoryEvent recorded = journal.nextRecorded();
         boolean isRetried = journal.isDecided()
-                ? recorded.hasActivityRetry()
-                        && recorded.getActivityRetry().getTaskExecutionId().equals(executionId)
+                ? (recorded.getTimerCreated().hasActivityRetry() || recorded.hasInlayRetry())
+                        && executionIdOf(recorded).equals(executionId)
                 : request.isCompensation() || (isRegular && !isAbandoned);
         if (!isRetried) {
             giveUp();
-            return;
+        } else if (!skipsToLatestRetry()) {
+            backOff(isRegular);
         }
-        bytes += ATTEMPT_BYTES + request.input().length() + failure.getSerializedSize();
-        boolean isQuick = isRegular && (attempts < MIN_QUICK_ATTEMPTS || bytes <= MAX_QUICK_BYTES);
+    }
+
+    private void backOff(boolean isRegular) {
+        long added = (long) ATTEMPT_BYTES + request.input().length() + lastFailure.getSerializedSize();
+        bytes = canOverwrite() ? attempts * added : bytes + added;
+        retries.add(added);
+        boolean isPolling = canOverwrite() && lastFailure.getInlayRetryAfterMillis() > 0;
+        boolean isQuick = isRegular && (isPolling || attempts < MIN_QUICK_ATTEMPTS || bytes <= MAX_QUICK_BYTES);
         stalledAttempts = isQuick ? 0 : stalledAttempts + 1;
-        long nanos = isRegular ? activity.backoff().after(attempts).toNanos() : 0;
         if (!isQuick) {
-            nanos = Math.max(nanos, OF_STALLED.after(stalledAttempts).toNanos());
-            onStall.accept(this);
+            retries.stalled.add(this);
         }
-        CreateTimerAction.Builder timer = CreateTimerAction.newBuilder()
-                .setActivityRetry(TimerOriginActivityRetry.newBuilder().setTaskExecutionId(executionId));
+        WorkflowAction.Builder action = dispatcher.timer(
+                delay(isRegular),
+                CreateTimerAction.newBuilder()
+                        .setActivityRetry(TimerOriginActivityRetry.newBuilder().setTaskExecutionId(executionId)));
+        if (follow(taskId, action)) {
+            lastFailure = Events.failure(
+                    lastFailure.getErrorType(), Failures.cut(lastFailure.getErrorMessage(), MAX_KEPT_MESSAGE));
+            action.getInlayRetryBuilder()
+                    .setActivity(request.activity().name())
+                    .setErrorType(lastFailure.getErrorType())
+                    .setErrorMessage(lastFailure.getErrorMessage());
+        }
+        backoffTimer = dispatcher.begin(action, fired -> attempt());
+    }
+
+    private Duration delay(boolean isRegular) {
+        Duration chosen = Duration.ofMillis(lastFailure.getInlayRetryAfterMillis());
+        long nanos = isRegular && chosen.isZero()
+                ? request.activity().backoff().after(attempts).toNanos()
+                : 0;
+        if (stalledAttempts > 0 && !(isRegular && canOverwrite())) {
+            nanos = Math.max(nanos, OF_STALLED.after(stalledAttempts).toNanos());
+        }
         // Differs between workflows, but not between two runs of a test.
-        long jitter = new SplittableRandom(31 * jitterSeed + journal.nextId()).nextLong(nanos / 5 + 1);
-        backoffTimer = dispatcher.beginTimer(Duration.ofNanos(nanos - jitter), timer, this::attempt);
+        Duration own = Duration.ofNanos(
+                nanos - new SplittableRandom(31 * jitterSeed + journal.nextId()).nextLong(nanos / 5 + 1));
+        return own.compareTo(chosen) > 0 ? own : chosen;
     }
 
     private void giveUp() {
@@ -179,12 +282,16 @@ final class ActivityCall implements OpenCall.Work {
         return backoffTimer != NONE;
     }
 
-    /** Null unless the activity waits after the last of its quick attempts. */
+    boolean hasStoppableAttempt() {
+        return !isInBackoff() && !request.isCompensation() && request.appId().isEmpty();
+    }
+
+    /** Null until the quick attempts are over. A stall that came and went with each overwritten attempt would make the history grow. */
     @Nullable String stall() {
-        return isInBackoff() && stalledAttempts > 0
+        return (isInBackoff() || taskId != place) && stalledAttempts > 0
                 ? (request.isCompensation() ? "the compensation '" : "the activity '")
-                        + request.activity().name() + "' has failed " + attempts
-                        + " times, and is retried at longer intervals, up to an hour: " + lastFailure.getErrorMessage()
+                        + request.activity().name() + "' has failed " + (isInBackoff() ? attempts : attempts - 1)
+                        + " times, and is still retried: " + lastFailure.getErrorMessage()
                         + " (cure: remove the cause, or terminate the workflow)"
                 : null;
     }

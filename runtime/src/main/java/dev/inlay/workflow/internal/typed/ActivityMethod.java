@@ -4,6 +4,7 @@ import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.time.Durations;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -98,12 +99,26 @@ record ActivityMethod(
         }
     }
 
-    private static Duration duration(String attribute, String text) {
+    static Duration duration(String attribute, String text) {
         Duration duration = Durations.parse(text);
         if (duration.toMillis() < 1) {
             throw new IllegalArgumentException(attribute + " is '" + text + "' (expected: at least 1ms)");
         }
         return duration;
+    }
+
+    /** With the settings of one call. */
+    ActivityMethod with(ActivityOptions options) {
+        Duration first = options.backoff();
+        return new ActivityMethod(
+                name,
+                appId,
+                signature,
+                Objects.requireNonNullElse(options.attempts(), attempts),
+                first == null ? backoff : new Backoff(first, Objects.requireNonNull(options.maxBackoff()), 2),
+                noRetryFor,
+                options.timeout() == null ? timeout : options.timeout(),
+                options.heartbeatTimeout() == null ? heartbeatTimeout : options.heartbeatTimeout());
     }
 
     /** @param type the name of an exception's class */

@@ -52,6 +52,7 @@ final class ActivityRunner {
     private final Values values;
     private final TimeSource time;
     private final Scheduler threads;
+    private final StopPolicy stops;
     private final SideStore progress;
     private volatile boolean isClosed;
 
@@ -64,7 +65,8 @@ final class ActivityRunner {
      * @param threads for methods that may block
      * @throws InvalidWorkflowException if a bean cannot be used
      */
-    ActivityRunner(List<ActivityBean> beans, Scheduler threads, BlockContext context, Values values) {
+    ActivityRunner(List<ActivityBean> beans, Scheduler threads, StopPolicy stops, BlockContext context, Values values) {
+        this.stops = stops;
         this.context = context;
         this.values = values;
         this.time = context.time();
@@ -102,8 +104,17 @@ final class ActivityRunner {
     Mono<ActivityResponse> run(Activity activity) {
         String name = activity.task().getTaskScheduled().getName();
         Target target = Objects.requireNonNull(targets.get(name));
-        Attempt attempt = new Attempt(activity, target.method(), progress, values, time);
-        Mono<ActivityResponse> response = traced(activity, target, Mono.defer(() -> attempt(activity, target, attempt)))
+        Attempt attempt = new Attempt(
+                activity,
+                target.method(),
+                new AttemptCode(activity, stops, time),
+                () -> isClosed,
+                progress,
+values,
+                time);
+        Mono<String> ended = Mono.defer(() -> attempt(activity, target, attempt))
+                .onErrorResume(failure -> attempt.running().awaitEnd().then(Mono.error(failure)));
+        Mono<ActivityResponse> response = traced(activity, target, ended)
                 .map(json -> (json.isEmpty()
                                 ? ActivityResponse.newBuilder()
                                 : ActivityResponse.newBuilder().setResult(StringValue.of(json)))
@@ -187,10 +198,11 @@ final class ActivityRunner {
             Mono<Object> returned = Mono.fromCallable(() -> attempt.invoke(bean, arguments));
             return switch (signature.style()) {
                 case PLAIN -> returned;
-                case MONO -> returned.flatMap(mono -> (Mono<?>) mono);
+                case MONO -> attempt.running().untilInterrupted(returned.flatMap(mono -> (Mono<?>) mono));
                 case FUTURE ->
-                    onThread(returned).flatMap(future -> Mono.fromCompletionStage((CompletionStage<?>) future));
-                case SUSPENDING -> Coroutines.call(all -> attempt.invoke(bean, all), arguments);
+                    onThread(returned).flatMap(future -> attempt.running().resultOf((CompletionStage<?>) future));
+                case SUSPENDING ->
+                    attempt.running().untilInterrupted(Coroutines.call(all -> attempt.invoke(bean, all), arguments));
             };
         });
         return result.singleOptional().map(value -> write(signature, value.orElse(null), writer));
@@ -231,16 +243,19 @@ final class ActivityRunner {
     private static ActivityResponse failed(Target target, Attempt attempt, Throwable failure) {
         boolean isExpected = failure instanceof WorkflowFailure
                 || !target.method().isRetriedAfter(failure.getClass().getName());
-        LOG.atLevel(isExpected ? Level.INFO : Level.WARN)
-                .setCause(isExpected || attempt.attempt() > 1 ? null : failure)
+        boolean isStopped = attempt.running().isStopped();
+        LOG.atLevel(isExpected || isStopped ? Level.INFO : Level.WARN)
+                .setCause(isExpected || isStopped || attempt.attempt() > 1 ? null : failure)
                 .log(
                         "Attempt {} of the activity '{}' of the workflow '{}' has failed{}: {}",
                         attempt.attempt(),
                         target.method().name(),
                         attempt.workflowId(),
-                        isExpected ? ", and is not retried" : "",
+                        isStopped ? " after its workflow has stopped it" : isExpected ? ", and is not retried" : "",
                         Failures.messageWithCause(failure));
-        TaskFailureDetails.Builder details = Failures.details(failure).setIsNonRetriable(isExpected);
+        TaskFailureDetails.Builder details = Failures.details(failure)
+                .setIsNonRetriable(isExpected)
+                .setInlayRetryAfterMillis(attempt.retryAfterMillis());
         // The stack trace is most of what an attempt adds to the history.
         return ActivityResponse.newBuilder()
                 .setFailureDetails(attempt.attempt() > ATTEMPTS_WITH_STACK_TRACE ? details.clearStackTrace() : details)

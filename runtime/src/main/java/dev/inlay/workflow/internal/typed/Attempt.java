@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.protocol.internal.workflow.AttemptTimeouts;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.ActivityContext;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -27,16 +29,28 @@ public final class Attempt implements ActivityContext {
 
     private final Activity activity;
     private final ActivityMethod method;
+    private final AttemptCode running;
+    private final BooleanSupplier isClosed;
     private final SideStore store;
     private final JsonCodec codec;
     private final TimeSource time;
     private final AtomicBoolean isUnsaved = new AtomicBoolean();
     private volatile byte @Nullable [] progress;
     private volatile long heartbeatNanos;
+    private volatile long retryAfterMillis;
 
-    Attempt(Activity activity, ActivityMethod method, SideStore store, JsonCodec codec, TimeSource time) {
+    Attempt(
+            Activity activity,
+            ActivityMethod method,
+            AttemptCode running,
+            BooleanSupplier isClosed,
+            SideStore store,
+            JsonCodec codec,
+            TimeSource time) {
         this.activity = activity;
         this.method = method;
+        this.running = running;
+        this.isClosed = isClosed;
         this.store = store;
         this.codec = codec;
         this.time = time;
@@ -57,16 +71,36 @@ public final class Attempt implements ActivityContext {
         Attempt outer = CURRENT.get();
         CURRENT.set(this);
         try {
-            return method.signature().invoke(bean, arguments);
+            Signature signature = method.signature();
+            return running.call(
+                    () -> signature.invoke(bean, arguments),
+                    signature.style() == Signature.Style.PLAIN || signature.style() == Signature.Style.FUTURE);
         } finally {
             CURRENT.set(outer);
         }
     }
 
+    AttemptCode running() {
+        return running;
+    }
+
+    private static @Nullable Duration orElse(long millisOfCall, @Nullable Duration ofMethod) {
+        return millisOfCall > 0 ? Duration.ofMillis(millisOfCall) : ofMethod;
+    }
+
+    private AttemptTimeouts timeoutsOfCall() {
+        return activity.task().getTaskScheduled().getInlayTimeouts();
+    }
+
+    private @Nullable Duration heartbeatTimeout() {
+        return orElse(timeoutsOfCall().getHeartbeatMillis(), method.heartbeatTimeout());
+    }
+
     /** Applies the timeouts to the code, and gives it its progress. */
-    Mono<String> supervise(Mono<String> code) {
-        Duration timeout = method.timeout();
-        Duration silence = method.heartbeatTimeout();
+    Mono<String> supervise(Mono<String> work) {
+        Mono<String> code = work.doOnCancel(running::abandon);
+        Duration timeout = orElse(timeoutsOfCall().getTimeoutMillis(), method.timeout());
+        Duration silence = heartbeatTimeout();
         Mono<String> limited =
                 timeout == null ? code : code.timeout(timeout, timedOut("ended within", timeout), time.scheduler());
         if (silence == null) {
@@ -144,7 +178,7 @@ public final class Attempt implements ActivityContext {
 
     @Override
     public void heartbeat(@Nullable Object value) {
-        if (method.heartbeatTimeout() == null) {
+        if (heartbeatTimeout() == null) {
             throw new IllegalStateException("the activity '" + method.name()
                     + "' sends a heartbeat (expected: @Activity with a heartbeatTimeout)");
         }
@@ -158,6 +192,21 @@ public final class Attempt implements ActivityContext {
             progress = json;
             isUnsaved.set(true);
         }
+        if (running.isOver() || isClosed.getAsBoolean()) {
+            throw AttemptCode.over();
+        }
+    }
+
+    @Override
+    public void retryAfter(Duration delay) {
+        retryAfterMillis = delay.compareTo(Duration.ofMillis(1)) < 0
+                ? 1
+                : Durations.boundedTtl(delay).toMillis();
+    }
+
+    /** 0 unless the code has chosen a delay. */
+    long retryAfterMillis() {
+        return retryAfterMillis;
     }
 
     @Override

@@ -49,10 +49,20 @@ public final class BeanWorkflows {
      */
     public EmbeddedWorker worker(
             List<Class<?>> workflows, List<ActivityBean> beans, Map<String, QueueSettings> queues, Scheduler threads) {
+        return worker(workflows, beans, queues, threads, new StopPolicy(null, null));
+    }
+
+    /** The same with settings for the attempts that are stopped. */
+    public EmbeddedWorker worker(
+            List<Class<?>> workflows,
+            List<ActivityBean> beans,
+            Map<String, QueueSettings> queues,
+            Scheduler threads,
+            StopPolicy stops) {
         List<ActivityBean> all = new ArrayList<>(beans);
         all.add(ChildCancellation.bean(block, client(null)));
         all.add(QueueActivities.bean(block));
-        ActivityRunner activities = new ActivityRunner(all, threads, block.context(), catalog.codec());
+        ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog.codec());
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);
         workflows.forEach(recorder::proxy);
         return new BeanWorker(catalog, executions, activities, new CrashLoops(block.context()), block);

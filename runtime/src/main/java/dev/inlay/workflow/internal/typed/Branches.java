@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Events;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,7 +30,7 @@ final class Branches {
 
     private static final int MAX_THREADS = 5_000;
 
-    /** A branch without a thread has to wait. So the code is run again, and that branch then gets a thread. */
+    /** The code is run again: so that a branch that has to wait gets a thread, or for {@link Corrections}. */
     static final class Restart extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -288,9 +289,13 @@ final class Branches {
     private void applyNextEvent() {
         boolean isFull = isRootThrottled || isSaturated(suspendedHandlers, Branch::belongsToHandler);
         HistoryEvent event = isFull || backlog.isEmpty() ? dispatcher.nextEvent() : backlog.remove();
-        if (!event.hasEventRaised()) {
-            dispatcher.resolve(event);
-        } else if (isFull && !Messages.isCancellation(event)) {
+        while (!event.hasEventRaised()) {
+            if (dispatcher.resolve(event)) {
+                return;
+            }
+            event = dispatcher.nextEvent();
+        }
+        if (isFull && !Events.isCancellation(event)) {
             backlog.add(event);
         } else {
             onRaised.accept(event);

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.workflow.TaskCancellation;
 import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowFailure;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,7 +26,10 @@ final class Cancellation {
     private final Dispatcher dispatcher;
     private final Branches branches;
     private final ExecutorVersion version;
-    private boolean isCancelled;
+
+    /** Null until the workflow is cancelled or has timed out. */
+    private @Nullable Supplier<WorkflowFailure> ofWorkflow;
+
     private boolean isStopping;
 
     Cancellation(Run run, Journal journal, Dispatcher dispatcher, Branches branches, ExecutorVersion version) {
@@ -35,23 +40,46 @@ final class Cancellation {
         this.version = version;
     }
 
-    /** A caller that repeats its request must not abort what the code does about the first one. */
     void cancelWorkflow() {
-        if (!isCancelled) {
-            isCancelled = true;
-            stop(reach(branches.root, branch -> true), this::ofWorkflow, version.cancelsAllWork());
-            branches.root.interruption = this::ofWorkflow;
+        cancelAll(() -> new WorkflowCancellation(run.instanceId()));
+    }
+
+    void timeOut() {
+        cancelAll(Cancellation::timeout);
+    }
+
+    static WorkflowFailure timeout() {
+        return new WorkflowFailure(
+                TimeoutException.class.getName(), "the workflow has not ended within its timeout", null);
+    }
+
+    /** A caller that repeats its request must not abort what the code does about the first one. */
+    private void cancelAll(Supplier<WorkflowFailure> failure) {
+        if (ofWorkflow == null) {
+            ofWorkflow = failure;
+            stop(
+                    reach(branches.root, branch -> true),
+                    failure,
+                    inCurrentVersion(StopReason.STOP_REASON_WORKFLOW_CANCELLED));
+            branches.root.interruption = failure;
         }
     }
 
-    private WorkflowFailure ofWorkflow() {
-        return new WorkflowCancellation(run.instanceId());
+    private StopReason inCurrentVersion(StopReason reason) {
+        return version.cancelsAllWork() ? reason : StopReason.STOP_REASON_NONE;
+    }
+
+    boolean isCancelled() {
+        return ofWorkflow != null;
     }
 
     void cancelTask(Branch task) {
         if (!task.hasEnded && !task.wasInterrupted) {
             task.isCancelled = true;
-            stop(reach(task, branch -> !branch.wasInterrupted), TaskCancellation::new, true);
+            stop(
+                    reach(task, branch -> !branch.wasInterrupted),
+                    TaskCancellation::new,
+                    StopReason.STOP_REASON_TASK_CANCELLED);
         }
     }
 
@@ -70,7 +98,7 @@ final class Cancellation {
         isStopping = endsRun;
         List<Branch> reached = reach(branches.root, branch -> !branch.wasInterrupted);
         reached.removeIf(branch -> !endsRun && branch.kind == Branch.Kind.HANDLER);
-        stop(reached, TaskCancellation::new, false);
+        stop(reached, TaskCancellation::new, inCurrentVersion(StopReason.STOP_REASON_UNWANTED));
     }
 
     void workHasStopped() {
@@ -79,16 +107,20 @@ final class Cancellation {
 
     /** A message after the cancellation begins no work until the code cleans up, which may depend on that message. */
     void passOnTo(Branch late) {
-        if (isCancelled && version.cancelsAllWork() && (isStopping || branches.root.isInterrupted())) {
+        if (ofWorkflow != null && version.cancelsAllWork() && (isStopping || branches.root.isInterrupted())) {
             late.isLate = true;
-            late.interrupt(this::ofWorkflow);
+            late.interrupt(ofWorkflow);
         }
     }
 
     /** While the workflow is suspended, its code does not see a cancellation, but the tasks of this step would begin. */
     void beforeCommit() {
-        if (!isCancelled && version.cancelsAllWork() && journal.holdsCancellation()) {
-            callsOf(reach(branches.root, branch -> true)).forEach(this::withdraw);
+        if (!isCancelled() && version.cancelsAllWork() && journal.events().holdsCancellation()) {
+            for (OpenCall call : callsOf(reach(branches.root, branch -> true))) {
+                if (!withdraw(call)) {
+                    stopAttempt(call, StopReason.STOP_REASON_WORKFLOW_CANCELLED);
+                }
+            }
         }
     }
 
@@ -118,16 +150,24 @@ final class Cancellation {
         return isProtected;
     }
 
-    /** @param withdraws whether the tasks that are not stored yet never begin */
-    private void stop(List<Branch> reached, Supplier<WorkflowFailure> failure, boolean withdraws) {
+    /** After a cancellation, the tasks that are not stored yet never begin. */
+    private void stop(List<Branch> reached, Supplier<WorkflowFailure> failure, StopReason reason) {
+        boolean withdraws = reason.compareTo(StopReason.STOP_REASON_WORKFLOW_CANCELLED) >= 0;
         reached.stream().filter(branch -> branch.kind != Branch.Kind.RUN).forEach(branch -> branch.interrupt(failure));
         for (OpenCall call : callsOf(reached)) {
             if (withdraws && withdraw(call)) {
                 dispatcher.forget(call.work().taskId());
                 call.work().skip();
             } else {
+                stopAttempt(call, reason);
                 call.work().abandon();
             }
+        }
+    }
+
+    private void stopAttempt(OpenCall call, StopReason reason) {
+        if (call.work() instanceof ActivityCall activity && activity.hasStoppableAttempt()) {
+            journal.stop(activity.taskId(), reason);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.workflow.Activities;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowContext;
 import java.lang.reflect.Constructor;
@@ -29,6 +30,8 @@ final class Catalog {
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> activityProxies = new ConcurrentHashMap<>();
+
+    private final Map<Class<?>, Map<String, ActivityMethod>> activityMethods = new ConcurrentHashMap<>();
 
     /** By name and version. Not changed after {@link #host}. */
     private volatile Map<String, NavigableMap<Integer, Hosted>> hosted = Map.of();
@@ -114,12 +117,21 @@ final class Catalog {
                     "there is no bean for its activities " + parameter.getSimpleName()
                             + " (expected: a bean of that type, or an interface with the appId of another application)");
         }
-        activityProxies.computeIfAbsent(parameter, this::newActivityProxy);
+        activityProxies.computeIfAbsent(parameter, type -> newActivityProxy(type, ActivityOptions.defaults()));
+    }
+
+    /** Null unless the object is a proxy that a constructor has got. */
+    @Nullable Object withOptions(Object activities, ActivityOptions options) {
+        return activityProxies.entrySet().stream()
+                .filter(entry -> entry.getValue() == activities)
+                .map(entry -> newActivityProxy(entry.getKey(), options))
+                .findAny()
+                .orElse(null);
     }
 
     /** One for all workflows, since a call finds its own by the thread. */
-    private Object newActivityProxy(Class<?> type) {
-        Map<String, ActivityMethod> byKey = ActivityMethod.allOf(type);
+    private Object newActivityProxy(Class<?> type, ActivityOptions options) {
+        Map<String, ActivityMethod> byKey = activityMethods.computeIfAbsent(type, ActivityMethod::allOf);
         Map<Method, ActivityMethod> byMethod = new ConcurrentHashMap<>();
         boolean isLocal = localActivities.contains(type);
         return proxies.create(type, (proxy, method, arguments) -> {
@@ -129,7 +141,7 @@ final class Catalog {
                 throw flow.misuse("calls " + type.getSimpleName() + "." + method.getName()
                         + ", which is no activity (cure: make it public)");
             }
-            return flow.call(activity, isLocal ? "" : activity.appId(), arguments);
+            return flow.call(activity, isLocal ? "" : activity.appId(), options, arguments);
         });
     }
 

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.ChildWorkflowFailure;
 import dev.inlay.workflow.TaskCancellation;
 import java.util.function.Function;
@@ -29,6 +30,10 @@ final class ChildCall implements OpenCall.Work {
         this.taskId = dispatcher.begin(action, this::ended);
     }
 
+    String childId() {
+        return childId;
+    }
+
     private void ended(HistoryEvent result) {
         if (result.hasChildWorkflowInstanceFailed()) {
             TaskFailureDetails failure = result.getChildWorkflowInstanceFailed().getFailureDetails();
@@ -52,8 +57,12 @@ final class ChildCall implements OpenCall.Work {
     @Override
     public void abandon() {
         if (isLocal && cancellation == null) {
-            cancellation = activities.apply(
-                    new ActivityCall.Request(ChildCancellation.ACTIVITY, "", ChildCancellation.input(childId), false));
+            cancellation = activities.apply(new ActivityCall.Request(
+                    ChildCancellation.ACTIVITY,
+                    "",
+                    ChildCancellation.input(childId),
+                    false,
+                    ActivityOptions.defaults()));
             outcome.onEnd(cancellation::abandon);
         }
     }

@@ -22,30 +22,41 @@ final class Dispatcher {
 
     private final Journal journal;
     private final Abort abort;
+    private final LastSignals lastSignals;
     private final Runnable awaitEvents;
     private final Map<Integer, Consumer<HistoryEvent>> open = new HashMap<>();
     private boolean isReadOnly;
+    private int replacements;
 
     /** @param awaitEvents returns when the journal has more */
-    Dispatcher(Journal journal, Abort abort, Runnable awaitEvents) {
+    Dispatcher(Journal journal, Abort abort, LastSignals lastSignals, Runnable awaitEvents) {
         this.journal = journal;
         this.abort = abort;
+        this.lastSignals = lastSignals;
         this.awaitEvents = awaitEvents;
     }
 
     /** Begins a task, and returns its id. */
     int begin(WorkflowAction.Builder action, Consumer<HistoryEvent> onResult) {
         int id = journal.begin(action);
-        open.put(id, onResult);
+        replacements += action.hasInlayRetry() ? 1 : 0;
+        expect(id, onResult);
         return id;
+    }
+
+    /** For a task that has begun. */
+    void expect(int id, Consumer<HistoryEvent> onResult) {
+        open.put(id, onResult);
     }
 
     /** @param timer has its name and origin */
     int beginTimer(Duration delay, CreateTimerAction.Builder timer, Runnable onFired) {
+        return begin(timer(delay, timer), fired -> onFired.run());
+    }
+
+    WorkflowAction.Builder timer(Duration delay, CreateTimerAction.Builder timer) {
         Instant due = journal.now().plus(delay.isNegative() ? Duration.ZERO : Durations.boundedTtl(delay));
-        return begin(
-                WorkflowAction.newBuilder().setCreateTimer(timer.setFireAt(Events.timestamp(due))),
-                fired -> onFired.run());
+        return WorkflowAction.newBuilder().setCreateTimer(timer.setFireAt(Events.timestamp(due)));
     }
 
     /** Has no effect after the timer has fired. */
@@ -61,25 +72,30 @@ final class Dispatcher {
     }
 
     HistoryEvent nextEvent() {
-        HistoryEvent event = journal.next();
-        while (event == null) {
-            awaitEvents.run();
-            event = journal.next();
+        while (true) {
+            HistoryEvent event = journal.events().next();
+            if (event == null) {
+                awaitEvents.run();
+            } else if (!lastSignals.postpones(event)) {
+                return event;
+            }
         }
-        return event;
     }
 
-    void resolve(HistoryEvent result) {
+    /** Returns false if a retry overwrites the task. A replay does not have such a result, so no code may run because of it. */
+    boolean resolve(HistoryEvent result) {
+        int before = replacements;
         int task = Objects.requireNonNull(Events.resolvedTask(result));
         journal.checkIsBegun(task);
         Consumer<HistoryEvent> waiting = open.remove(task);
         if (waiting != null) {
             waiting.accept(result);
         }
+        return replacements == before;
     }
 
-    boolean hasOpenTasks() {
-        return !open.isEmpty();
+    int openTasks() {
+        return open.size();
     }
 
     /** For a condition, a query or the code of {@code once}, which may take no step. */

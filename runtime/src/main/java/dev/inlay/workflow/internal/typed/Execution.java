@@ -1,15 +1,13 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
-import dev.inlay.protocol.internal.workflow.UpdateReply;
+import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.StallException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -33,8 +31,8 @@ final class Execution implements Interpreter.Engine {
         void park(Execution execution, boolean isBusy, int threads);
     }
 
-    /** @param stored what the history has gained since the last step */
-    private record Request(List<HistoryEvent> stored, List<HistoryEvent> added, MonoSink<WorkflowResponse> reply) {}
+    /** @param stored the events of the history from the index {@code from} on */
+    private record Request(int from, List<HistoryEvent> stored, NewEvents added, MonoSink<WorkflowResponse> reply) {}
 
     private final Catalog catalog;
     private final Run run;
@@ -46,11 +44,14 @@ final class Execution implements Interpreter.Engine {
     // Only for the one who has taken this execution for a step.
     private int knownEvents;
     private List<HistoryEvent> lastAdded = List.of();
+    private @Nullable HistoryEvent firstEvent;
     private boolean isStarted;
+
+    /** The id of a retry by which the last step overwrites a task; otherwise 0. */
+    private volatile int replacement;
 
     // Only for its thread.
     private final List<HistoryEvent> history = new ArrayList<>();
-    private final Map<Integer, UpdateReply> rejected = new HashMap<>();
     private @Nullable Request current;
 
     // Guarded by this.
@@ -71,6 +72,12 @@ final class Execution implements Interpreter.Engine {
     @SuppressWarnings("ReferenceEquality")
     boolean continues(Episode episode) {
         List<HistoryEvent> past = episode.past();
+        if (replacement > 0) {
+            return !isStopped()
+                    && !past.isEmpty()
+                    && past.get(0) == firstEvent
+                    && past.stream().anyMatch(event -> event.getEventId() == replacement && event.hasInlayRetry());
+        }
         int end = knownEvents + lastAdded.size();
         return !isStopped()
                 && past.size() >= end
@@ -80,14 +87,17 @@ final class Execution implements Interpreter.Engine {
 
     /** Reads the episode at once, and runs the code when the result is subscribed to. */
     Mono<WorkflowResponse> step(Episode episode) {
+        int from = replacement > 0 ? 0 : knownEvents;
+        NewEvents added = new NewEvents(episode.added(), episode.unacknowledged(), new Corrections());
+        firstEvent = episode.past().isEmpty() ? null : episode.past().get(0);
         List<HistoryEvent> stored =
-                List.copyOf(episode.past().subList(knownEvents, episode.past().size()));
+                List.copyOf(episode.past().subList(from, episode.past().size()));
         knownEvents = episode.past().size();
         lastAdded = episode.added();
         boolean isFirst = !isStarted;
         isStarted = true;
         return Mono.create(reply -> {
-            requests.add(Optional.of(new Request(stored, episode.added(), reply)));
+            requests.add(Optional.of(new Request(from, stored, added, reply)));
             if (isFirst) {
                 catalog.threads().execute(this::work);
             }
@@ -128,18 +138,23 @@ final class Execution implements Interpreter.Engine {
     private WorkflowResponse interpret() {
         while (true) {
             try (Interpreter code = new Interpreter(
-                    catalog, run, history, Objects.requireNonNull(current).added(), rejected, this)) {
+                    catalog, run, history, Objects.requireNonNull(current).added(), this)) {
                 return code.run();
             } catch (Branches.Restart again) {
-                // The catalog now knows that the branch needs a thread.
+                // The catalog or the corrections now say what to do differently.
             } catch (Messages.Rejection update) {
-                rejected.put(update.place, update.reply);
+                Objects.requireNonNull(current).added().corrections().rejected().put(update.place, update.reply);
             }
         }
     }
 
     @Override
-    public List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy, int threads) {
+    public NewEvents exchange(WorkflowResponse step, boolean isBusy, int threads) {
+        replacement = step.getActionsList().stream()
+                .filter(WorkflowAction::hasInlayRetry)
+                .mapToInt(WorkflowAction::getId)
+                .findAny()
+                .orElse(0);
         Optional<MonoSink<WorkflowResponse>> waiting = leaveCode();
         parking.park(this, isBusy, threads);
         waiting.ifPresent(reply -> reply.success(step));
@@ -159,8 +174,8 @@ final class Execution implements Interpreter.Engine {
     private Request awaitRequest() {
         try {
             Request request = requests.take().orElseThrow(CancellationException::new);
+            history.subList(request.from(), history.size()).clear();
             history.addAll(request.stored());
-            rejected.clear();
             synchronized (this) {
                 current = request;
                 inCode = Thread.currentThread();

@@ -95,6 +95,16 @@ final class ExecutorVersion {
         return !isFirst;
     }
 
+    /** Version 1 ends a run although it has not seen all accepted signals. */
+    boolean awaitsSignals() {
+        return !isFirst;
+    }
+
+    /** Version 1 appends every attempt to the history. */
+    boolean overwritesRetries() {
+        return !isFirst;
+    }
+
     /** Version 1 lets the order of the list decide among the tasks of {@code any} that have ended. */
     <T> T winner(T firstInList, T firstToEnd) {
         if (!firstInList.equals(firstToEnd)) {

@@ -106,7 +106,10 @@ public final class Failures {
                 .setStackTrace(StringValue.of(cut(trace.toString(), MAX_STACK_TRACE)));
     }
 
-    private static String cut(String text, int limit) {
-        return text.length() <= limit ? text : text.substring(0, limit) + "…";
+    static String cut(String text, int limit) {
+        // Half of a surrogate pair would not survive being stored.
+        return text.length() <= limit
+                ? text
+                : text.substring(0, Character.isLowSurrogate(text.charAt(limit)) ? limit - 1 : limit) + "…";
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.state.internal.WorkflowRow;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Task;
@@ -121,13 +122,14 @@ final class Flow implements WorkflowContext {
     }
 
     /** The call of an activity's proxy. */
-    @Nullable Object call(ActivityMethod activity, String appId, @Nullable Object @Nullable [] arguments) {
+    @Nullable Object call(
+            ActivityMethod activity, String appId, ActivityOptions options, @Nullable Object @Nullable [] arguments) {
         return call(
                 "the activity '" + activity.name() + "'",
                 appId,
                 activity.signature(),
                 arguments,
-                input -> tasks.activity(activity, appId, input));
+                input -> tasks.activity(activity, appId, input, options));
     }
 
     private @Nullable Object call(
@@ -281,6 +283,22 @@ final class Flow implements WorkflowContext {
     public <T extends @Nullable Object> T uncancellable(Supplier<T> code) {
         beforeChange();
         return cancellation.uncancellable(code);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // Both proxies have the same type.
+    public <A> A withOptions(A activities, ActivityOptions options) {
+        Object proxy = catalog.withOptions(activities, options);
+        if (proxy == null) {
+            throw misuse(
+                    "passes another object to WorkflowContext.withOptions (expected: activities as its constructor has got them)");
+        }
+        return (A) proxy;
+    }
+
+    @Override
+    public boolean shouldContinueAsNew() {
+        return journal.events().isHistoryLong();
     }
 
     @Override

@@ -10,12 +10,12 @@ import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.WorkflowCallException;
 import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowFailure;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.StallException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
@@ -32,7 +32,7 @@ final class Interpreter implements AutoCloseable {
          * @param isBusy whether an activity is running, so that they will probably come soon
          * @param threads those of the waiting branches
          */
-        List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy, int threads);
+        NewEvents exchange(WorkflowResponse step, boolean isBusy, int threads);
     }
 
     private final Run run;
@@ -50,24 +50,16 @@ final class Interpreter implements AutoCloseable {
     private final Messages messages;
     private final Flow flow;
     private final QueueEntry queue;
+    private final LastSignals lastSignals;
+    private final Deadline deadline;
 
     /** The raised events that have come while the run waits to continue as new. */
     private final List<HistoryEvent> forNextRun = new ArrayList<>();
 
     private @Nullable Object workflow;
 
-    /**
-     * @param added the events of a step that is not stored yet
-     * @param rejected see {@link Messages.Rejection}
-     * @throws StallException if there is no class with the version of the history
-     */
-    Interpreter(
-            Catalog catalog,
-            Run run,
-            List<HistoryEvent> history,
-            List<HistoryEvent> added,
-            Map<Integer, UpdateReply> rejected,
-            Engine engine) {
+    /** @throws StallException if there is no class with the version of the history */
+    Interpreter(Catalog catalog, Run run, List<HistoryEvent> history, NewEvents added, Engine engine) {
         Recording recording = new Recording(history);
         WorkflowClass found = catalog.find(run.name(), recording.version);
         if (found == null) {
@@ -84,18 +76,25 @@ final class Interpreter implements AutoCloseable {
         this.journal = new Journal(recording, abort);
         ExecutorVersion version = new ExecutorVersion(recording, journal, abort);
         this.codec = new RunCodec(catalog.codec(), version);
-        this.dispatcher = new Dispatcher(journal, abort, this::awaitEvents);
+        this.lastSignals = new LastSignals(journal, recording, version, abort);
+        this.dispatcher = new Dispatcher(journal, abort, lastSignals, this::awaitEvents);
         this.branches =
                 new Branches(dispatcher, abort, version, this::onNewThread, catalog.waitingCode(), this::raised);
-        this.tasks = new Tasks(run, journal, dispatcher, branches);
+        this.tasks = new Tasks(run, journal, dispatcher, branches, version);
         this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
         this.runEnd = new RunEnd(run, journal, branches, cancellation, version);
         RunParts parts = new RunParts(type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd);
-        this.messages = new Messages(run, parts, codec, recording, rejected);
+        this.messages = new Messages(
+                run, parts, codec, recording, added.corrections().rejected());
         this.flow = new Flow(run, catalog, parts);
-        this.queue = new QueueEntry(
-                run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
-        journal.add(added);
+        this.queue = new QueueEntry(run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
+        this.deadline = new Deadline(run, parts);
+        beginStep(added);
+    }
+
+    private void beginStep(NewEvents added) {
+        journal.events().add(added);
+        lastSignals.beginStep(added.corrections());
     }
 
     private void onNewThread(Runnable branch) {
@@ -124,8 +123,10 @@ final class Interpreter implements AutoCloseable {
             abort.check();
             if (end.getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_CONTINUED_AS_NEW) {
                 queue.passOn();
+                deadline.passOn();
             } else {
                 queue.leave();
+                lastSignals.end(run.instanceId());
             }
             journal.end(end);
             return journal.takeResponse(type.version());
@@ -141,11 +142,15 @@ final class Interpreter implements AutoCloseable {
             workflow = dispatcher.readOnly(this::create);
             branches.setWorkflow(workflow);
             HistoryEvent start = dispatcher.nextEvent();
+            deadline.begin();
             queue.enter();
             return invoke(start.getExecutionStarted().getInput().getValue());
         } catch (WorkflowFailure failure) {
-            journal.putBack(forNextRun);
+            journal.events().putBack(forNextRun);
             flow.fail();
+            if (!cancellation.isCancelled()) {
+                lastSignals.retakeStepIfNeeded();
+            }
             return CompleteWorkflowAction.newBuilder()
                     .setFailureDetails(Failures.details(failure))
                     .setWorkflowStatus(
@@ -160,22 +165,26 @@ final class Interpreter implements AutoCloseable {
             Object result = type.run().invoke(Objects.requireNonNull(workflow), arguments(input));
             flow.checkIsNotContinuing();
             String json = type.run().writeResult(result, codec.toCallerOf(run));
-            runEnd.finish(() -> {});
+            do {
+                runEnd.finish(() -> {});
+            } while (lastSignals.deliver(branches));
+            runEnd.warnOfUnseenFailures();
             return end(OrchestrationStatus.ORCHESTRATION_STATUS_COMPLETED, json);
         } catch (Flow.Continuation next) {
             runEnd.finish(this::checkCanContinue);
             cancellation.throwIfInterrupted();
+            runEnd.warnOfUnseenFailures();
             List<UpdateReply> replies = messages.lastReplies();
             journal.notes().clearReplies().addAllReplies(replies).putAllTags(flow.tags());
             return end(OrchestrationStatus.ORCHESTRATION_STATUS_CONTINUED_AS_NEW, next.input)
                     .addAllCarryoverEvents(forNextRun)
-                    .addAllCarryoverEvents(journal.unseen());
+                    .addAllCarryoverEvents(journal.events().unseen());
         }
     }
 
     /** Signals go to the next run by now, so only a task can end the wait of a branch. */
     private void checkCanContinue() {
-        if (!dispatcher.hasOpenTasks() && !branches.hasOpenMessages()) {
+        if (dispatcher.openTasks() == (deadline.isOpen() ? 1 : 0) && !branches.hasOpenMessages()) {
             throw abort.misuse(
                     "continues as new while a function of WorkflowContext.async waits for a condition (cure: join or cancel its task before that)");
         }
@@ -208,7 +217,7 @@ final class Interpreter implements AutoCloseable {
     private void raised(HistoryEvent event) {
         if (queue.takes(event)) {
             return;
-        } else if (flow.isContinuing() && !Messages.isCancellation(event)) {
+        } else if (flow.isContinuing() && !Events.isCancellation(event)) {
             forNextRun.add(event);
             return;
         }
@@ -224,7 +233,7 @@ final class Interpreter implements AutoCloseable {
         // The engine goes on with other work on this thread.
         Flow.bind(null);
         try {
-            journal.add(engine.exchange(journal.takeResponse(type.version()), tasks.isBusy(), branches.threads()));
+            beginStep(engine.exchange(journal.takeResponse(type.version()), tasks.isBusy(), branches.threads()));
         } catch (RuntimeException e) {
             throw abort.raise(e);
         } finally {

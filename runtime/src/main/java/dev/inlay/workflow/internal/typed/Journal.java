@@ -4,23 +4,20 @@ import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
 import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.StepNotes;
+import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Events;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the code of a workflow its events in order. While it replays, it compares what the code asks for with the history; afterwards it
- * collects that for the next commit. Only for the code of the workflow.
+ * Compares what the code of a workflow asks for with the history while it replays, and afterwards collects that for the next commit. Only for the
+ * code of the workflow.
  */
 final class Journal {
 
@@ -29,60 +26,24 @@ final class Journal {
 
     private final Recording recording;
     private final Abort abort;
-    private final Deque<HistoryEvent> fresh = new ArrayDeque<>();
-
-    /** What has come while the workflow is suspended. */
-    private final Deque<HistoryEvent> held = new ArrayDeque<>();
-
-    /** Those of the steps so far. */
-    private final Set<String> reachedPatches = new HashSet<>();
-
+    private final EventFeed events;
     private final Set<Integer> withdrawn = new HashSet<>();
 
     private WorkflowResponse.Builder response = WorkflowResponse.newBuilder();
-    private Instant now = Instant.EPOCH;
-    private boolean isReplaying = true;
-    private boolean isSuspended;
     private boolean isVersionReported;
     private int nextId;
 
     Journal(Recording recording, Abort abort) {
         this.recording = recording;
         this.abort = abort;
-    }
-
-    /** The events of a step that is not stored yet. */
-    void add(List<HistoryEvent> events) {
-        fresh.addAll(events);
-    }
-
-    /** The next start, result or raised event; null if there is none yet. */
-    @Nullable HistoryEvent next() {
-        while (isSuspended || held.isEmpty()) {
-            HistoryEvent event = poll();
-            if (event == null) {
-                return null;
-            } else if (event.hasWorkflowStarted()) {
-                now = Events.instant(event.getTimestamp());
-                reachedPatches.addAll(event.getWorkflowStarted().getVersion().getPatchesList());
-            } else if (event.hasExecutionSuspended() || event.hasExecutionResumed()) {
-                isSuspended = event.hasExecutionSuspended();
-            } else if (event.hasExecutionCompleted()) {
-                throw abort.mismatch("the history has its end where the code waits");
-            } else if (event.hasExecutionStarted() || event.hasEventRaised() || Events.resolvedTask(event) != null) {
-                held.add(event);
-            }
-        }
-        return held.remove();
-    }
-
-    private @Nullable HistoryEvent poll() {
-        if (isReplaying && recording.events.isEmpty()) {
+        this.events = new EventFeed(recording, abort, () -> {
             checkCaughtUp("waits");
-            isReplaying = false;
             recording.tasks.clear();
-        }
-        return isReplaying ? recording.events.remove() : fresh.poll();
+        });
+    }
+
+    EventFeed events() {
+        return events;
     }
 
     private void checkCaughtUp(String deed) {
@@ -96,13 +57,6 @@ final class Journal {
         }
     }
 
-    /** The code gets these events next. */
-    void putBack(List<HistoryEvent> events) {
-        for (int i = events.size() - 1; i >= 0; i--) {
-            held.addFirst(events.get(i));
-        }
-    }
-
     /** To be called for each result. */
     void checkIsBegun(int taskId) {
         if (taskId >= nextId) {
@@ -112,11 +66,17 @@ final class Journal {
 
     private Abort.Signal differs(HistoryEvent task, String deed) {
         String recorded = describe(
-                task.hasTimerCreated(),
-                task.getTaskScheduled().getName(),
+                task.hasTimerCreated() && !task.hasInlayRetry(),
+                activityOf(task),
                 task.getChildWorkflowInstanceCreated().getName());
         return abort.mismatch(
                 "step " + task.getEventId() + " is " + recorded + " in the history, but the code " + deed);
+    }
+
+    private static String activityOf(HistoryEvent task) {
+        return task.hasTaskScheduled()
+                ? task.getTaskScheduled().getName()
+                : task.getInlayRetry().getActivity();
     }
 
     private static String describe(boolean isTimer, String activity, String child) {
@@ -127,7 +87,7 @@ final class Journal {
 
     /** Whether the history says which task comes next, if any. Then that counts, and not the settings of today. */
     boolean isDecided() {
-        return isReplaying && !(recording.isCut && !recording.tasks.containsKey(nextId));
+        return isReplaying() && !(recording.isCut && !recording.tasks.containsKey(nextId));
     }
 
     /** The task that the history has next; the default instance if it has none. */
@@ -146,7 +106,25 @@ final class Journal {
         } else {
             response.addActions(action.setId(nextId));
         }
-        return nextId++;
+        return takeId();
+    }
+
+    private int takeId() {
+        int id = nextId;
+        nextId = recording.placeFrom(id + 1);
+        return id;
+    }
+
+    /** Takes the next task of the history, which is a retry that has overwritten earlier tasks of this activity. */
+    HistoryEvent takeRetry(String activity) {
+        HistoryEvent task = nextRecorded();
+        if (!activityOf(task).equals(activity)) {
+            throw differs(task, "asks for " + describe(false, activity, ""));
+        } else if (task.getTimerCreated().getName().equals(WITHDRAWN)) {
+            withdrawn.add(task.getEventId());
+        }
+        takeId();
+        return task;
     }
 
     private void compare(WorkflowAction.Builder action, @Nullable HistoryEvent task) {
@@ -155,6 +133,8 @@ final class Journal {
         if (task == null) {
             throw abort.mismatch("the code takes " + describe(action.hasCreateTimer(), activity, child) + " as step "
                     + nextId + ", where the history has none");
+        } else if (task.hasInlayRetry()) {
+            throw differs(task, "asks for " + describe(action.hasCreateTimer(), activity, child));
         } else if (!action.hasCreateTimer() && task.getTimerCreated().getName().equals(WITHDRAWN)) {
             withdrawn.add(nextId);
         } else if (task.hasTimerCreated() != action.hasCreateTimer()
@@ -172,24 +152,43 @@ final class Journal {
 
     /** Takes an activity or a child back if it is not stored yet. Returns whether it never begins. */
     boolean withdraw(int id) {
-        int index = response.getActionsCount() - (nextId - id);
+        int index = indexInStep(id);
         if (index >= 0 && withdrawn.add(id)) {
-            response.setActions(
-                    index,
-                    WorkflowAction.newBuilder()
-                            .setId(id)
-                            .setCreateTimer(CreateTimerAction.newBuilder()
-                                    .setName(WITHDRAWN)
-                                    .setFireAt(Events.timestamp(now))
-                                    .setCreateTimer(TimerOriginCreateTimer.getDefaultInstance())));
+            WorkflowAction task = response.getActions(index);
+            WorkflowAction.Builder action = WorkflowAction.newBuilder().setId(id);
+            CreateTimerAction.Builder timer =
+                    action.getCreateTimerBuilder().setName(WITHDRAWN).setFireAt(Events.timestamp(now()));
+            if (task.hasInlayRetry()) {
+                timer.getActivityRetryBuilder()
+                        .setTaskExecutionId(task.getScheduleTask().getTaskExecutionId());
+                action.setInlayRetry(task.getInlayRetry().toBuilder()
+                        .setActivity(task.getScheduleTask().getName()));
+            } else {
+                timer.setCreateTimer(TimerOriginCreateTimer.getDefaultInstance());
+            }
+            response.setActions(index, action);
             notes().addCancelledTimers(id);
         }
+        return isWithdrawn(id);
+    }
+
+    boolean isWithdrawn(int id) {
         return withdrawn.contains(id);
     }
 
-    /** Whether a cancellation waits for the end of a suspension. */
-    boolean holdsCancellation() {
-        return isSuspended && held.stream().anyMatch(Messages::isCancellation);
+    /** Negative for a task that is stored. */
+    private int indexInStep(int id) {
+        return id < nextId ? response.getActionsCount() - (nextId - id) : -1;
+    }
+
+    /** Asks an attempt that an earlier step has scheduled to stop. */
+    void stop(int id, StopReason reason) {
+        if (!isDecided()
+                && indexInStep(id) < 0
+                && reason.compareTo(recording.stoppedTasks.getOrDefault(id, StopReason.STOP_REASON_NONE)) > 0) {
+            recording.stoppedTasks.put(id, reason);
+            notes().putStoppedTasks(id, reason);
+        }
     }
 
     /** Records a call of {@code uuid}, because an added or removed one would change all later results. Returns the salt that it has had. */
@@ -198,7 +197,7 @@ final class Journal {
         if (recorded == null && !isDecided()) {
             notes().addUuidPlaces(nextId).setUuidSalt(salt);
             return salt;
-        } else if (recorded == null || recorded.place() != nextId) {
+        } else if (recorded == null || recording.placeFrom(recorded.place()) != nextId) {
             throw uuidDiffers();
         }
         return recording.uuids.remove().salt();
@@ -226,10 +225,10 @@ final class Journal {
 
     /** For the first question about a patch. */
     boolean patched(String name) {
-        if (!isReplaying && reachedPatches.add(name)) {
+        if (!isReplaying() && events.reachedPatches.add(name)) {
             recording.patches.add(name);
         }
-        return reachedPatches.contains(name);
+        return events.reachedPatches.contains(name);
     }
 
     /** Of the step that is not stored yet. */
@@ -237,15 +236,8 @@ final class Journal {
         return response.getInlayNotesBuilder();
     }
 
-    /** The raised events that the code has not seen. */
-    List<HistoryEvent> unseen() {
-        return Stream.concat(held.stream(), fresh.stream())
-                .filter(HistoryEvent::hasEventRaised)
-                .toList();
-    }
-
     void end(CompleteWorkflowAction.Builder end) {
-        if (isReplaying) {
+        if (isReplaying()) {
             checkCaughtUp("ends");
             if (!recording.hasEnd && !recording.isCut) {
                 throw abort.mismatch("the code ends where the history goes on");
@@ -279,10 +271,10 @@ final class Journal {
     }
 
     Instant now() {
-        return now;
+        return events.now();
     }
 
     boolean isReplaying() {
-        return isReplaying;
+        return events.isReplaying();
     }
 }

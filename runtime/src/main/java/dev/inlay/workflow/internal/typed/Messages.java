@@ -3,10 +3,10 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
-import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.WorkflowFailure;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Messages {
 
     /** The name of the event that cancels a workflow. */
-    static final String CANCEL = WorkflowClass.RESERVED_PREFIX + "cancel";
+    static final String CANCEL = Events.CANCEL;
 
     /** Of the replies that the next run keeps, for senders that are still waiting or retry. */
     private static final int MAX_CARRIED_BYTES = 64 << 10;
@@ -62,10 +62,6 @@ final class Messages {
         this.abort = parts.abort();
         this.rejected = rejected;
         run.start().getInlayNotes().getRepliesList().forEach(reply -> updateIds.add(reply.getId()));
-    }
-
-    static boolean isCancellation(HistoryEvent event) {
-        return event.getEventRaised().getName().equals(CANCEL);
     }
 
     void deliver(EventRaisedEvent event, Object workflow) {

@@ -91,7 +91,7 @@ final class QueueEntry {
             journal.notes().setIsAdmitted(true);
         }
         isWaiting = false;
-        journal.putBack(deferred);
+        journal.events().putBack(deferred);
         if (!permits.isEmpty()) {
             tasks.admitted();
         }

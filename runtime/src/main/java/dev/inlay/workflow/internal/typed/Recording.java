@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.StepNotes;
+import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import dev.inlay.workflow.internal.core.Events;
@@ -12,7 +13,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** What the history of one run says about the decisions of its code. Immutable, except that {@link Journal} takes the queues. */
 final class Recording {
@@ -23,7 +27,11 @@ final class Recording {
     /** The events for the code, with those that open the steps. */
     final Deque<HistoryEvent> events = new ArrayDeque<>();
 
-    final Map<Integer, HistoryEvent> tasks = new HashMap<>();
+    /** By their ids; a retry that has overwritten others by the id of the first one. */
+    final NavigableMap<Integer, HistoryEvent> tasks = new TreeMap<>();
+
+    final Map<Integer, StopReason> stoppedTasks = new HashMap<>();
+    final Map<Integer, Integer> postponedResults = new HashMap<>();
     final Deque<String> values = new ArrayDeque<>();
     final Deque<UuidCall> uuids = new ArrayDeque<>();
     final Set<Integer> skippedEvents = new HashSet<>();
@@ -44,6 +52,9 @@ final class Recording {
     /** Whether the last step may lack tasks: only its beginning was stored, or a rerun has cut it. */
     final boolean isCut;
 
+    /** The highest id of a retry that has overwritten another task. */
+    private int lastReplacement = -1;
+
     Recording(List<HistoryEvent> history) {
         String named = "";
         int steps = 0;
@@ -53,7 +64,8 @@ final class Recording {
         boolean hasNoTasks = false;
         for (HistoryEvent event : withoutTermination(history)) {
             if (Events.isTask(event)) {
-                tasks.put(event.getEventId(), event);
+                tasks.put(event.hasInlayRetry() ? event.getInlayRetry().getPlace() : event.getEventId(), event);
+                lastReplacement = Math.max(lastReplacement, event.hasInlayRetry() ? event.getEventId() : -1);
                 isRerun = event.getTaskScheduled().hasRerunParentInstanceInfo()
                         || event.getTimerCreated().hasRerunParentInstanceInfo()
                         || event.getChildWorkflowInstanceCreated().hasRerunParentInstanceInfo();
@@ -75,6 +87,8 @@ final class Recording {
                 patches.addAll(opening.getVersion().getPatchesList());
                 values.addAll(notes.getValuesList());
                 skippedEvents.addAll(notes.getSkippedEventsList());
+                stoppedTasks.putAll(notes.getStoppedTasksMap());
+                postponedResults.putAll(notes.getPostponedResultsMap());
                 replies.addAll(notes.getRepliesList());
             }
         }
@@ -86,6 +100,13 @@ final class Recording {
             uuids.clear();
         }
         this.isCut = isRerun || (steps == 1 && tasks.isEmpty() && !hasNoTasks);
+    }
+
+    /** The first id from this one on that no overwriting retry has used. */
+    int placeFrom(int id) {
+        return id > lastReplacement
+                ? id
+                : Math.min(lastReplacement + 1, Objects.requireNonNullElse(tasks.ceilingKey(id), Integer.MAX_VALUE));
     }
 
     /** No code has seen the events of that step. */

@@ -4,7 +4,6 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Run;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Runs the code of a workflow on a history, on the thread of the caller, and stores nothing. */
@@ -25,7 +24,7 @@ final class Replay implements Interpreter.Engine {
     private String answer = "";
 
     private Replay(Catalog catalog, Run run, List<HistoryEvent> history, Function<Interpreter, String> question) {
-        this.interpreter = new Interpreter(catalog, run, history, List.of(), Map.of(), this);
+        this.interpreter = new Interpreter(catalog, run, history, NewEvents.none(), this);
         this.question = question;
     }
 
@@ -46,7 +45,7 @@ final class Replay implements Interpreter.Engine {
     }
 
     @Override
-    public List<HistoryEvent> exchange(WorkflowResponse step, boolean isBusy, int threads) {
+    public NewEvents exchange(WorkflowResponse step, boolean isBusy, int threads) {
         answer = question.apply(interpreter);
         throw new Stop();
     }

@@ -66,7 +66,6 @@ final class RunEnd {
             version.requireCurrent();
             cancellation.throwIfInterrupted();
         }
-        warnOfUnseenFailures();
     }
 
     private boolean isIdle() {
@@ -87,7 +86,11 @@ final class RunEnd {
         return !losers.isEmpty();
     }
 
-    private void warnOfUnseenFailures() {
+    void warnOfUnseenFailures() {
+        // That of a signal method, after the last step of the @Run method.
+        if (branches.root.interruption != null && !cancellation.isCancelled()) {
+            unseen.put(branches.root, branches.root.interruption);
+        }
         unseen.keySet().removeIf(branch -> branch.wasInterrupted && branch.kind == Branch.Kind.ASYNC);
         if (!unseen.isEmpty() && !journal.isReplaying()) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")

@@ -5,12 +5,10 @@ import dev.inlay.protocol.internal.workflow.CreateChildWorkflowAction;
 import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.TimerOriginCreateTimer;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.internal.core.ChildIds;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Begins the activities, children and timers of a run. Only for the code of the workflow. */
@@ -20,13 +18,11 @@ final class Tasks {
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Branches branches;
-
-    /** Those that are retried at long intervals by now. */
-    private final Set<ActivityCall> stalled = new LinkedHashSet<>();
-
+    private final Retries retries;
     private boolean isAdmitted;
 
-    Tasks(Run run, Journal journal, Dispatcher dispatcher, Branches branches) {
+    Tasks(Run run, Journal journal, Dispatcher dispatcher, Branches branches, ExecutorVersion version) {
+        this.retries = new Retries(journal, version);
         this.run = run;
         this.journal = journal;
         this.dispatcher = dispatcher;
@@ -34,20 +30,21 @@ final class Tasks {
     }
 
     /** @param appId empty for this application */
-    ActivityCall activity(ActivityMethod activity, String appId, String input) {
-        return begin(new ActivityCall.Request(activity, appId, input, branches.current().isCompensating));
+    ActivityCall activity(ActivityMethod activity, String appId, String input, ActivityOptions options) {
+        return begin(new ActivityCall.Request(
+                activity.with(options), appId, input, branches.current().isCompensating, options));
     }
 
     /** For an activity of Inlay itself, which the {@code @Run} method owns. */
     Outcome ownActivity(ActivityMethod activity, String input) {
-        ActivityCall call = activity(activity, "", input);
+        ActivityCall call = activity(activity, "", input, ActivityOptions.defaults());
         branches.add(new OpenCall(call.taskId(), branches.root, false, call));
         return call.outcome();
     }
 
     private ActivityCall begin(ActivityCall.Request request) {
-        ActivityCall call = new ActivityCall(request, journal, dispatcher, stalled::add);
-        call.outcome().onEnd(() -> stalled.remove(call));
+        ActivityCall call = new ActivityCall(request, journal, dispatcher, retries);
+        call.outcome().onEnd(() -> retries.stalled.remove(call));
         call.begin(run);
         return call;
     }
@@ -98,10 +95,6 @@ final class Tasks {
 
     /** Why the workflow is shown as stalled, although it goes on; null if it is not. */
     @Nullable String stall() {
-        return stalled.stream()
-                .map(ActivityCall::stall)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
+        return retries.stall();
     }
 }

@@ -10,6 +10,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class WorkflowClass {
     private final Class<?> type;
     private final Workflow annotation;
     private final Handler run;
+    private final @Nullable Duration timeout;
     private final Map<String, Handler> byKey = new HashMap<>();
 
     /** Dapr's SDKs ignore the case of an event's name. */
@@ -50,6 +52,11 @@ final class WorkflowClass {
         Catalog.checkAllowsProxy(type);
         this.type = type;
         this.annotation = found;
+        try {
+            this.timeout = found.timeout().isEmpty() ? null : ActivityMethod.duration("timeout", found.timeout());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidWorkflowException(type, "in @Workflow, " + e.getMessage());
+        }
         addMethods(type);
         List<Handler> runs =
                 byKey.values().stream().filter(each -> each.kind() == Run.class).toList();
@@ -120,6 +127,10 @@ final class WorkflowClass {
 
     String appId() {
         return annotation.appId();
+    }
+
+    @Nullable Duration timeout() {
+        return timeout;
     }
 
     String queue() {

@@ -41,7 +41,10 @@ class CarryoverTests {
 
     private static List<HistoryEvent> eventsOfNextGeneration(List<HistoryEvent> carryover) {
         Step step = new Step(
-                new Instance("a"), List.of(START, FIRST, SECOND, THIRD), new Step.Rules("shop", "default", 4096), NOW);
+                new Instance("a"),
+                List.of(START, FIRST, SECOND, THIRD),
+                new Step.Rules("shop", "default", 4096, name -> false),
+                NOW);
         step.reply(
                 WorkflowResponse.newBuilder()
                         .addActions(WorkflowAction.newBuilder()

@@ -46,7 +46,7 @@ class GeneratedProgramTests {
 
     private static final int PROGRAMS = Integer.getInteger("programs", 300);
     private static final JsonCodec JSON = JsonCodec.standard();
-    private static final Step.Rules RULES = new Step.Rules("app", "", 4 << 20);
+    private static final Step.Rules RULES = new Step.Rules("app", "", 4 << 20, name -> true);
 
     private static final Proxies INTERFACES = new Proxies() {
         @Override
@@ -171,7 +171,7 @@ class GeneratedProgramTests {
             opening.getWorkflowStartedBuilder().getInlayNotesBuilder().clearExecutorVersion();
             history.set(0, opening.build());
             try (Interpreter code =
-                    new Interpreter(catalog, instance.run(), history, List.of(), Map.of(), (step, isBusy, count) -> {
+                    new Interpreter(catalog, instance.run(), history, NewEvents.none(), (step, isBusy, count) -> {
                         throw new IllegalStateException("the code waits after the end of its history");
                     })) {
                 CompleteWorkflowAction end = code.run().getActions(0).getCompleteWorkflow();

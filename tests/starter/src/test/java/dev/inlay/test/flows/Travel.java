@@ -1,5 +1,6 @@
 package dev.inlay.test.flows;
 
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.ActivityContext;
@@ -83,6 +84,10 @@ class Travel {
                     yield flow.now().toString();
                 }
                 case "ask" -> desk.ask("free?");
+                case "undone" -> {
+                    flow.onFailure(() -> desk.ask("undo"));
+                    yield flow.withOptions(desk, ActivityOptions.defaults().attempts(1)).resume();
+                }
                 case "resume" -> desk.resume();
                 case "fly" -> flights.book("Oslo");
                 case "styles" ->

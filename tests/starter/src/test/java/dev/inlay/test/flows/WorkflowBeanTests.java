@@ -1,5 +1,8 @@
 package dev.inlay.test.flows;
 
+import java.time.Instant;
+import java.util.function.Consumer;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -42,6 +45,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
         properties = {
             "spring.main.web-application-type=none",
             "inlay.workflows.queues.visas.concurrency=2",
+            "inlay.defaults=2",
             "inlay.workflows.retention=400"
         })
 class WorkflowBeanTests {
@@ -101,6 +105,58 @@ class WorkflowBeanTests {
     @Test
     void activitiesCanBeReactiveHaveTheirMdcAndSeveralArguments() {
         assertThat(result("styles")).isEqualTo("Booking[hotel=Ritz trip Desk.reactive, nights=[2]] 1");
+    }
+
+    /** Starts an activity that goes on for so long after its interrupt, and then sends a heartbeat. Returns what happens, with the second. */
+    private List<String> startStubbornActivity(Duration delay) {
+        List<String> events = new CopyOnWriteArrayList<>();
+        Instant start = time.now();
+        Consumer<String> note = text -> events.add(text + " " + Duration.between(start, time.now()).toSeconds());
+        Desk.code = question -> {
+            if (question.isEmpty()) {
+                note.accept(catchThrowable(() -> time.sleep(Duration.ofHours(1))).getClass().getSimpleName());
+                note.accept(catchThrowable(() -> {
+                    time.sleep(delay);
+                    ActivityContext.current().heartbeat(null);
+                }).getClass().getSimpleName());
+                throw new IllegalStateException("stopped");
+            }
+            note.accept(question);
+            return "";
+        };
+        start("undone", 0);
+        return events;
+    }
+
+    @Test
+    void aTimedOutAttemptIsInterruptedAndAwaitedBeforeItsCompensation() {
+        List<String> events = startStubbornActivity(Duration.ofSeconds(30));
+
+        time.advance(Duration.ofMinutes(2));
+
+        assertThat(events).containsExactly("InterruptedException 60", "CancellationException 90", "undo 90");
+        assertThat(workflows.get("trip").status()).isEqualTo(WorkflowStatus.FAILED);
+    }
+
+    @Test
+    void anAttemptThatHangsIsAwaitedOnlyUntilTheStopTimeout() {
+        List<String> events = startStubbornActivity(Duration.ofMinutes(30));
+
+        time.advance(Duration.ofMinutes(10));
+
+        assertThat(events).containsExactly("InterruptedException 60", "undo 360");
+    }
+
+    @Test
+    void aCancellationInterruptsAnAttemptAndAwaitsIt() {
+        List<String> events = startStubbornActivity(Duration.ofSeconds(30));
+        time.advance(Duration.ofSeconds(5));
+
+        workflows.cancel("trip");
+        time.advance(Duration.ofMinutes(2));
+
+        assertThat(events).containsExactly("InterruptedException 5", "CancellationException 35", "undo 35");
+        assertThat(workflows.get("trip").status()).isEqualTo(WorkflowStatus.CANCELED);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
+import dev.inlay.workflow.internal.typed.StopPolicy;
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
 import dev.inlay.spring.InlayProperties;
@@ -67,8 +68,9 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         Scheduler created = VirtualThreads.orPool(
                 THREAD_NAME, environment, size -> new ElasticScheduler(size, DetachedThreads.factory(THREAD_NAME)));
         threads = created;
+        InlayProperties.Workflows settings = beans.getBean(InlayProperties.class).workflows();
         worker = beans.getBean(BeanWorkflows.class)
-                .worker(workflows, declarations.stream().map(this::activities).toList(), queues(), created);
+                .worker(workflows, declarations.stream().map(this::activities).toList(), queues(), created, new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()));
     }
 
     private Map<String, QueueSettings> queues() {

@@ -2,6 +2,7 @@ package dev.inlay.workflow;
 
 import dev.inlay.codec.TypeRef;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +59,28 @@ public interface BlockingWorkflowClient {
      * @param id the id of the workflow
      * @param signal a function that calls one {@link Signal @Signal} method with its arguments
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code ENDED} if the
-     *     workflow has ended. Inside a database transaction, these two failures are only logged, after the commit
+     *     workflow has ended. Inside a database transaction, the outbox keeps the call as a dead letter instead
      * @throws IllegalArgumentException if the function does not call exactly one {@code @Signal} method
      */
     <W> void signal(Class<W> type, String id, Consumer<W> signal);
+
+    /**
+     * Sends a signal to a workflow, and starts the workflow first if it does not exist. With
+     * {@link StartOptions#replaceEnded}, it also starts a new workflow in the place of one that has ended. The start
+     * and the signal are stored atomically. The {@code @Run} method of a new workflow begins before the signal arrives.
+     *
+     * @param <W> the type of the workflow
+     * @param type the {@link Workflow @Workflow} class or interface
+     * @param options the id, and the options of a new workflow
+     * @param run a function that calls the {@link Run @Run} method with the arguments for a new workflow
+     * @param signal a function that calls one {@link Signal @Signal} method with its arguments
+     * @return the id of the workflow, as soon as the signal is stored
+     * @throws WorkflowCallException with {@code ENDED} if the workflow has ended and the options do not replace it
+     * @throws IllegalArgumentException if a function does not call exactly one method of its kind
+     */
+    default <W> String signalWithStart(Class<W> type, StartOptions options, Consumer<W> run, Consumer<W> signal) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement signalWithStart");
+    }
 
     /**
      * Reads information from a running or ended workflow. The query sees the stored state of the workflow, including
@@ -116,6 +135,50 @@ public interface BlockingWorkflowClient {
      *     one {@code @Update} method
      */
     <W, R> @Nullable R update(Class<W> type, String id, String updateId, Function<W, @Nullable R> update);
+
+    /**
+     * Calls an {@link Update @Update} method and waits for its result. The workflow is started first if necessary, as
+     * by {@link #signalWithStart}. The call ignores database transactions.
+     *
+     * @param <W> the type of the workflow
+     * @param <R> the type of the result
+     * @param type the {@link Workflow @Workflow} class or interface
+     * @param options the id, and the options of a new workflow
+     * @param run a function that calls the {@link Run @Run} method with the arguments for a new workflow
+     * @param update a function that calls one {@link Update @Update} method
+     * @return the result of the method, as soon as the change is stored; may be {@code null}
+     * @throws WorkflowFailure if the method throws an exception. A workflow that was started keeps running
+     * @throws WorkflowCallException with {@code ENDED} if the workflow has ended and the options do not replace it, or
+     *     if it ends without a reply, and with {@code UNAVAILABLE} if there is no result within 30 seconds
+     * @throws IllegalArgumentException if a function does not call exactly one method of its kind
+     */
+    default <W, R> @Nullable R updateWithStart(
+            Class<W> type, StartOptions options, Consumer<W> run, Function<W, @Nullable R> update) {
+        return updateWithStart(type, options, run, UUID.randomUUID().toString(), update);
+    }
+
+    /**
+     * Calls an {@link Update @Update} method idempotently, and starts the workflow first if necessary. A later call
+     * with the same update id starts nothing and gets the result of the first call. A workflow that this method starts
+     * in the place of another one inherits the most recent results.
+     *
+     * @param <W> the type of the workflow
+     * @param <R> the type of the result
+     * @param type the {@link Workflow @Workflow} class or interface
+     * @param options the id, and the options of a new workflow
+     * @param run a function that calls the {@link Run @Run} method with the arguments for a new workflow
+     * @param updateId the idempotency key of the update, with 1 to 256 characters
+     * @param update a function that calls one {@link Update @Update} method
+     * @return the result of the method, as soon as the change is stored; may be {@code null}
+     * @throws WorkflowFailure if the method throws an exception. A workflow that was started keeps running
+     * @throws WorkflowCallException with {@code ENDED} if the workflow has ended and the options do not replace it, or
+     *     if it ends without a reply, and with {@code UNAVAILABLE} if there is no result within 30 seconds
+     * @throws IllegalArgumentException if a function does not call exactly one method of its kind
+     */
+    default <W, R> @Nullable R updateWithStart(
+            Class<W> type, StartOptions options, Consumer<W> run, String updateId, Function<W, @Nullable R> update) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement updateWithStart");
+    }
 
     /**
      * Waits until a workflow has ended, and returns the result of its {@link Run @Run} method. The wait has no timeout.
@@ -175,7 +238,7 @@ public interface BlockingWorkflowClient {
      *
      * @param id the id of the workflow
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code ENDED} if the
-     *     workflow has ended. Inside a database transaction, these two failures are only logged, after the commit
+     *     workflow has ended. Inside a database transaction, the outbox keeps the call as a dead letter instead
      */
     void cancel(String id);
 
@@ -204,6 +267,21 @@ public interface BlockingWorkflowClient {
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id
      */
     void resume(String id);
+
+    /**
+     * Runs a failed workflow again under the same id, with the signals and updates that it has accepted.
+     *
+     * <p>If an activity or a child has failed and no other one has begun since, the workflow continues with another
+     * attempt of that step. Otherwise, as after a compensation, the workflow starts over and repeats all steps. A step
+     * that runs again has a new {@linkplain ActivityContext#idempotencyKey idempotency key}.
+     *
+     * @param id the id of the workflow
+     * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code INVALID} if the
+     *     workflow has not failed or is a child
+     */
+    default void retry(String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement retry");
+    }
 
     /**
      * Deletes an ended workflow and its children, with their histories. The id can then be used again.

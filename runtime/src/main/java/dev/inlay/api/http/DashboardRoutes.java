@@ -41,6 +41,7 @@ final class DashboardRoutes {
             WorkflowAdminEndpoints.HISTORY,
             WorkflowAdminEndpoints.CANCEL,
             WorkflowAdminEndpoints.TERMINATE,
+            WorkflowAdminEndpoints.RETRY,
             WorkflowAdminEndpoints.RERUN);
 
     private final Router router;

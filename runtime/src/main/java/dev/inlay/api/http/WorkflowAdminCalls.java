@@ -65,6 +65,10 @@ final class WorkflowAdminCalls {
                 WorkflowAdminRequests.Purge purge = WorkflowAdminRequests.purge(body);
                 yield workflows.purge(id, purge.isRecursive(), purge.isForced()).map(WorkflowAdminResponses::purged);
             }
+            case WorkflowAdminEndpoints.RETRY -> {
+                WorkflowAdminRequests.checkHasNoFields(body);
+                yield workflows.retry(id).thenReturn(Responses.NO_CONTENT);
+            }
             case WorkflowAdminEndpoints.RERUN ->
                 workflows.rerun(WorkflowAdminRequests.rerun(id, body)).map(WorkflowAdminResponses::started);
             default -> throw new IllegalArgumentException("no such route: " + route);
@@ -104,7 +108,8 @@ final class WorkflowAdminCalls {
 
     private static WorkflowError codeOf(String route) {
         return switch (route) {
-            case WorkflowAdminEndpoints.START, WorkflowAdminEndpoints.RERUN -> WorkflowError.START;
+            case WorkflowAdminEndpoints.START, WorkflowAdminEndpoints.RETRY, WorkflowAdminEndpoints.RERUN ->
+                WorkflowError.START;
             case WorkflowAdminEndpoints.SUSPEND -> WorkflowError.PAUSE;
             case WorkflowAdminEndpoints.RESUME -> WorkflowError.RESUME;
             case WorkflowAdminEndpoints.CANCEL -> WorkflowError.RAISE_EVENT;

@@ -19,6 +19,7 @@ final class WorkflowAdminEndpoints implements HttpBlock, Endpoint {
     static final String CANCEL = "CancelWorkflowInstance";
     static final String TERMINATE = "TerminateWorkflowInstance";
     static final String PURGE = "PurgeWorkflowInstance";
+    static final String RETRY = "RetryWorkflowInstance";
     static final String RERUN = "RerunWorkflowInstance";
 
     /** Below {@code workflows}, so that the API rules for workflows apply. */
@@ -43,6 +44,7 @@ final class WorkflowAdminEndpoints implements HttpBlock, Endpoint {
                 Route.of(CANCEL, "POST", ONE + "/cancel", this),
                 Route.of(TERMINATE, "POST", ONE + "/terminate", this),
                 Route.of(PURGE, "POST", ONE + "/purge", this),
+                Route.of(RETRY, "POST", ONE + "/retry", this),
                 Route.of(RERUN, "POST", ONE + "/rerun", this));
     }
 

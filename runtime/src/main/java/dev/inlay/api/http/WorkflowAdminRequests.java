@@ -64,7 +64,7 @@ final class WorkflowAdminRequests {
 
     /** The event of {@code WorkflowClient.cancel}. As the call of a method, it is refused after the end, and waits during a stall. */
     static EventRaisedEvent cancel(byte[] body) {
-        read(body, Map.of());
+        checkHasNoFields(body);
         return EventRaisedEvent.newBuilder()
                 .setName("inlay.cancel")
                 .setInlayCall(MethodCall.getDefaultInstance())
@@ -95,6 +95,10 @@ final class WorkflowAdminRequests {
                         "newInstanceId", text(request::setNewInstanceID),
                         "input", payload(input -> request.setInput(input).setOverwriteInput(true))));
         return request.build();
+    }
+
+    static void checkHasNoFields(byte[] body) {
+        read(body, Map.of());
     }
 
     /** Rejects other fields: a misspelled one would silently change what happens to the workflow. */

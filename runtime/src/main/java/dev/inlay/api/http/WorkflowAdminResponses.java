@@ -9,6 +9,7 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.RetryPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -52,6 +53,9 @@ final class WorkflowAdminResponses {
             if (status.hasFailureDetails()) {
                 json.writeFieldName("failure");
                 Json.writeDocument(json, utf8(PRINTER.print(status.getFailureDetails())));
+            }
+            if (RetryPlan.isPossible(instance)) {
+                json.writeStringField("retryFrom", new RetryPlan(instance).startsOver() ? "start" : "failure");
             }
             writeIfSet(json, "stuck", stuck);
             writeStart(json, Objects.requireNonNull(instance.start()).getExecutionStarted());

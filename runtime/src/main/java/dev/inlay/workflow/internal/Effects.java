@@ -51,7 +51,8 @@ final class Effects {
         return obligation.kind() != Obligation.Kind.SCHEDULE_PURGE || retention(obligation.event()) != null;
     }
 
-    private @Nullable Duration retention(HistoryEvent end) {
+    /** Null if a workflow with this end is kept for good. */
+    @Nullable Duration retention(HistoryEvent end) {
         String field =
                 switch (end.getExecutionCompleted().getWorkflowStatus()) {
                     case ORCHESTRATION_STATUS_COMPLETED -> "completed";

@@ -23,7 +23,15 @@ record Letter(long number, Content content, @Nullable MonoSink<Void> sender) {
     /** What is asked for. */
     sealed interface Content {}
 
-    record Event(Arrival arrival) implements Content {}
+    /** @param start begins a run for the event if none is open */
+    record Event(Arrival arrival, @Nullable HistoryEvent start) implements Content {
+        Event(Arrival arrival) {
+            this(arrival, null);
+        }
+    }
+
+    /** @param executionId of the run that has failed */
+    record Retry(String executionId) implements Content {}
 
     /** A guard, or a reminder by which daprd runs the inbox. */
     record Wake(String reminder) implements Content {}

@@ -17,6 +17,7 @@ import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
 import dev.inlay.protocol.internal.workflow.StopReasons;
+import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Arrival;
@@ -126,6 +127,26 @@ final class Messenger {
 
     Mono<Void> rerun(String instanceId, BackendWorkflowState fork) {
         return call("", instanceId, Protocol.RERUN, PROTOBUF, fork).then();
+    }
+
+    Mono<Void> deliverWithStart(String instanceId, HistoryEvent event) {
+        return callUpgraded(instanceId, Protocol.ADD_EVENT_WITH_START, event);
+    }
+
+    Mono<Void> retry(WorkflowInstance failed) {
+        return callUpgraded(failed.getInstanceId(), Protocol.RETRY, failed);
+    }
+
+    /** For a method that not all hosts have. During a rolling upgrade, the workflow soon moves to one that does. */
+    private Mono<Void> callUpgraded(String instanceId, String method, Message body) {
+        return call("", instanceId, method, PROTOBUF, body)
+                .onErrorMap(
+                        error -> Refusal.of(error) == null
+                                && String.valueOf(error.getMessage()).endsWith(method),
+                        error -> Refusal.RETRY.exception(
+                                "its instance runs daprd or an earlier release of Inlay, which lacks this operation (cure: finish the upgrade): ",
+                                error))
+                .then();
     }
 
     Mono<Void> report(String instanceId, ActivityReport report) {

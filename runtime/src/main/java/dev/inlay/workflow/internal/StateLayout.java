@@ -80,8 +80,11 @@ final class StateLayout {
         commit.replaced().forEach((index, event) -> hidden.add(set(key(HISTORY, index), event)));
         int newHistory = first + commit.appended().size();
         for (int i = first; i < newHistory; i++) {
-            (i < oldHistory ? atomic : hidden)
-                    .add(set(key(HISTORY, i), commit.appended().get(i - first)));
+            HistoryEvent event = commit.appended().get(i - first);
+            // A retry keeps most of its history, which may not fit into one transaction.
+            if (i >= oldHistory || !event.equals(before.history().events().get(i))) {
+                (i < oldHistory ? atomic : hidden).add(set(key(HISTORY, i), event));
+            }
         }
         for (int i = before.keptOfInbox(commit); i < commit.inbox().size(); i++) {
             (i < before.inbox().size() ? atomic : hidden)

@@ -12,6 +12,7 @@ import dev.inlay.workflow.internal.AccessPolicy.Operation;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.WithStart;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import java.util.Collection;
 import java.util.function.Function;
@@ -139,7 +140,7 @@ final class WorkflowAccess {
             Integer task = Events.resolvedTask(event);
             return switch (event.getEventTypeCase()) {
                 case EXECUTIONTERMINATED -> requireForStored(Operation.TERMINATE);
-                case EVENTRAISED -> requireForStored(Operation.RAISE);
+                case EVENTRAISED -> WithStart.isPacked(event) ? forbidden() : requireForStored(Operation.RAISE);
                 case EXECUTIONSUSPENDED -> requireForStored(Operation.PAUSE);
                 case EXECUTIONRESUMED -> requireForStored(Operation.RESUME);
                 default ->

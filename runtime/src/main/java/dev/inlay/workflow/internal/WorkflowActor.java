@@ -10,20 +10,25 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Obligations;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
+import dev.inlay.workflow.internal.core.Restart;
+import dev.inlay.workflow.internal.core.RetryPlan;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.StopRules;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import dev.inlay.workflow.internal.search.IndexDebt;
 import dev.inlay.workflow.internal.search.Indexer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -41,6 +46,9 @@ final class WorkflowActor {
 
     /** The objects of an activation take about 2.4 KB more than those of another actor. State counts three times. */
     private static final int OWN_BYTES = 800;
+
+    /** How far the clock of the scheduler may be ahead, before a purge is scheduled again. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
     /** What all activations share. */
     record Parts(
@@ -215,7 +223,14 @@ final class WorkflowActor {
     private void read(Letter letter) {
         try {
             if (letter.content() instanceof Letter.Event event) {
-                admit(letter, event.arrival());
+                HistoryEvent start = event.start();
+                if (start != null && admission.needsStart(event.arrival().event(), start)) {
+                    startWith(letter, start, event.arrival().event());
+                } else {
+                    admit(letter, event.arrival());
+                }
+            } else if (letter.content() instanceof Letter.Retry retry) {
+                retry(letter, retry.executionId());
             } else if (letter.content() instanceof Letter.Wake wake) {
                 wake(letter, wake.reminder());
             } else if (letter.content() instanceof Letter.Purge purge) {
@@ -256,7 +271,7 @@ final class WorkflowActor {
             }
             case DROP -> drop(letter, arrival);
             case HOLD -> mailbox.hold(letter);
-            case RESTART -> restart(letter, arrival.event());
+            case RESTART -> beginRun(letter, () -> Restart.of(instance, arrival.event(), time.now()));
         }
     }
 
@@ -272,15 +287,45 @@ final class WorkflowActor {
         }
     }
 
-    private void restart(Letter letter, HistoryEvent start) {
+    private void startWith(Letter letter, HistoryEvent start, HistoryEvent call) {
+        beginRun(
+                letter,
+                () -> instance.exists()
+                        ? Restart.withCall(instance, start, call, time.now())
+                        : Commit.store(instance, List.of(start, call)));
+    }
+
+    private void beginRun(Letter letter, Supplier<Commit> first) {
         if (steps.isRunning() || !ledger.isSettled(instance)) {
             mailbox.hold(letter);
             return;
         }
         mailbox.accept(letter);
         mailbox.done();
-        Commit commit = Commit.restart(instance, start);
+        Commit commit = first.get();
         write(commit, 1, ledger.ofInbox(instance, commit.inbox(), commit.generation()));
+    }
+
+    private void retry(Letter letter, String executionId) {
+        Run run = instance.run();
+        if (run != null && !run.executionId().equals(executionId)) {
+            // The reply to an earlier attempt may have been lost.
+            mailbox.answer(
+                    letter,
+                    run.start().getInlayIsRetried()
+                            ? null
+                            : Refusal.INVALID.exception("another workflow has replaced the failed one: ", null));
+            return;
+        }
+        RetryPlan plan = new RetryPlan(instance);
+        // With Dapr's names, the deletion of a timer would hit that of the retry.
+        if (steps.isRunning() || !debts.isEmpty()) {
+            mailbox.hold(letter);
+            return;
+        }
+        Commit commit = plan.commit(time.now());
+        List<Obligation> owed = Obligations.all(new Instance(instance.id(), commit));
+        whileBusy(letter, guard.ensure().then(store.write(instance, commit)), true, () -> committed(commit, 0, owed));
     }
 
     private void wake(Letter letter, String reminder) {
@@ -314,6 +359,12 @@ final class WorkflowActor {
             return;
         } else if (!instance.hasEnded() && !purge.force()) {
             throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
+        } else if (purge.isByRetention() && run.start().getInlayIsRetried() && !isRetentionOver()) {
+            // The reminder is that of the failed run, and may have replaced the one of this end.
+            whileBusy(letter, guard.ensure().then(store.checkCurrent()), true, () -> ledger.inherited(instance).stream()
+                    .filter(each -> each.kind() == Obligation.Kind.SCHEDULE_PURGE)
+                    .forEach(each -> debts.add(each, false)));
+            return;
         } else if (instance.hasEnded()
                 && !purge.isWithParent()
                 && !ledger.isSettled(instance)
@@ -332,6 +383,16 @@ final class WorkflowActor {
             parts.hindrances().clear(instance.id());
             end(Refusal.RETRY.exception());
         });
+    }
+
+    private boolean isRetentionOver() {
+        HistoryEvent end = instance.history().end();
+        Duration kept = end == null ? null : parts.effects().retention(end);
+        return end != null
+                && kept != null
+                && !Events.instant(end.getTimestamp())
+                        .plus(kept)
+                        .isAfter(time.now().plus(CLOCK_SKEW));
     }
 
     private void fork(Letter letter, BackendWorkflowState fork) {

@@ -14,10 +14,12 @@ import dev.inlay.protocol.internal.workflow.DurableTimer;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
+import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.WithStart;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +105,11 @@ final class WorkflowHost implements ActorHosts.Streaming {
             boolean force = Protocol.has(request, Protocol.FORCE);
             return switch (request.method()) {
                 case Protocol.CREATE -> send(actor, start(request));
-                case Protocol.ADD_EVENT -> send(actor, event(request));
+                case Protocol.ADD_EVENT, Protocol.ADD_EVENT_WITH_START -> send(actor, event(request));
+                case Protocol.RETRY ->
+                    send(
+                            actor,
+                            new Letter.Retry(Events.executionId(Protocol.parse(WorkflowInstance.parser(), request))));
                 case Protocol.RERUN ->
                     send(actor, new Letter.Fork(Protocol.parse(BackendWorkflowState.parser(), request)));
                 case Protocol.CHECK_RESULT ->
@@ -159,10 +165,13 @@ final class WorkflowHost implements ActorHosts.Streaming {
         if (event.hasExecutionStarted()) {
             throw Refusal.INVALID.exception("a workflow cannot be started by an event: ", null);
         }
-        return new Letter.Event(new Arrival(
-                event,
-                generation(request),
-                Objects.requireNonNullElse(request.headers().first(Protocol.EXECUTION_ID), "")));
+        WithStart parts = WithStart.unpack(event);
+        return new Letter.Event(
+                new Arrival(
+                        parts.call(),
+                        generation(request),
+                        Objects.requireNonNullElse(request.headers().first(Protocol.EXECUTION_ID), "")),
+                parts.start());
     }
 
     /** 0 if the sender does not say. */

@@ -22,6 +22,8 @@ import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
+import dev.inlay.workflow.internal.core.RetryPlan;
+import dev.inlay.workflow.internal.core.WithStart;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,8 +116,12 @@ public final class Workflows {
         return newEvent().setEventRaised(event).build();
     }
 
-    /** Sends a start or a raised event. The workflow recognizes a repetition. */
+    /** Sends a start, a raised event, or one {@link WithStart}. The workflow recognizes a repetition. */
     public Mono<Void> send(String instanceId, HistoryEvent event) {
+        if (WithStart.isPacked(event)) {
+            return observer.operation(
+                    WorkflowObserver.ADD_EVENT, patiently(messenger.deliverWithStart(instanceId, event)));
+        }
         return event.hasExecutionStarted()
                 ? patiently(messenger.start("", event))
                 : observer.operation(
@@ -249,6 +255,11 @@ public final class Workflows {
                     .flatMap(fork -> patiently(messenger.rerun(id, fork)))
                     .thenReturn(id);
         });
+    }
+
+    /** Runs a failed workflow again under its id: see {@link RetryPlan}. */
+    public Mono<Void> retry(String instanceId) {
+        return read(instanceId).flatMap(instance -> patiently(messenger.retry(new RetryPlan(instance).failedRun())));
     }
 
     /** Empty if there is no such workflow. Activates nothing, and needs no worker. */

@@ -34,6 +34,16 @@ class SlowOutboxTests {
             }
 
             @Override
+            public Mono<Void> rememberStart(String instanceId, byte[] start) {
+                return Mono.empty();
+            }
+
+            @Override
+            public Mono<byte[]> rememberedStart(String instanceId) {
+                return Mono.empty();
+            }
+
+            @Override
             public Mono<Boolean> mayHave(String instanceId) {
                 return Mono.fromSupplier(() -> hasRow);
             }

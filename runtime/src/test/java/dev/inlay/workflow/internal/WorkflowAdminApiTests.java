@@ -27,6 +27,7 @@ import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
 import dev.inlay.protocol.internal.workflow.WorkItem;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.workflow.internal.core.Events;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -64,9 +65,16 @@ class WorkflowAdminApiTests {
     private static final ApiOptions OPTIONS =
             new ApiOptions(List.of("127.0.0.1"), 0, 0, null, "", null, null, "", 4 << 20, 4 << 10, false);
     private static final Map<String, Flow.Code> CODE = Map.of(
-            "Echo", flow -> flow.call("echo", flow.input()),
-            "Wait", flow -> flow.event("go"),
-            "Cancellable", flow -> flow.event("inlay.cancel"));
+            "Echo",
+            flow -> flow.call("echo", flow.input()),
+            "Fail",
+            flow -> {
+                throw new Flow.TaskFailure(Events.failure("Declined", "no money"));
+            },
+            "Wait",
+            flow -> flow.event("go"),
+            "Cancellable",
+            flow -> flow.event("inlay.cancel"));
 
     private final InlayRuntime runtime = InlayRuntimes.builder(
                     RuntimeOptions.of("shop").withHostAddress("127.0.0.1"))
@@ -166,6 +174,19 @@ class WorkflowAdminApiTests {
         JsonFormat.parser().ignoringUnknownFields().merge(history.substring(4).replace('\'', '"'), parsed);
         assertThat(parsed.getEventsList())
                 .isEqualTo(engine().client().history("zü 1").block(LIMIT));
+    }
+
+    @Test
+    void aRetryKeepsTheId() {
+        post("", "{'name':'Fail','instanceId':'failed'}");
+        await("failed", "FAILED");
+        assertThat(get("/failed")).contains("'retryFrom':'start'");
+
+        assertThat(post("/failed/retry", "{'eventId':1}")).startsWith("400 ");
+        assertThat(post("/absent/retry", "")).startsWith("404 ");
+        assertThat(post("/failed/retry", "")).startsWith("204");
+
+        assertThat(engine().client().read("failed").block(LIMIT).generation()).isEqualTo(2);
     }
 
     @Test

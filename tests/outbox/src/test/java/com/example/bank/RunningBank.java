@@ -227,6 +227,12 @@ public final class RunningBank implements AutoCloseable {
         return workflows.start(Errand.class, id, errand -> errand.run(isReactive(), true));
     }
 
+    /** Starts a {@link StrictErrand}, which is not for R2DBC. */
+    public Mono<String> strictErrand(String id, Mono<?>... steps) {
+        desk.work.put(id, steps(steps));
+        return workflows.start(StrictErrand.class, id, errand -> errand.run(id));
+    }
+
     public String result(String id) {
         return requireNonNull(workflows.result(id, String.class).block(LIMIT));
     }

@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -138,7 +139,22 @@ final class ComponentRelay {
     }
 
     private Mono<Void> retry(StoredEvent event) {
-        return send(event).then(table.delete(List.of(event.id())));
+        return send(event)
+                .then(table.delete(List.of(event.id())))
+                .onErrorResume(UndeliverableException.class, refusal -> keepAsDeadLetter(event, refusal));
+    }
+
+    private Mono<Void> keepAsDeadLetter(StoredEvent event, UndeliverableException refusal) {
+        String reason = ErrorMessages.of(refusal).replaceAll("\\p{Cntrl}", " ");
+        return table.keepAsDeadLetter(event.id(), reason).doOnSuccess(kept -> {
+            failed.accepted(event);
+            LOG.error(
+                    "A committed message is kept as a dead letter in the row {} of the table {}, because {} (cure: set"
+                            + " rejected = 0 in that row to deliver it again, or delete the row)",
+                    event.id(),
+                    table.name(),
+                    reason);
+        });
     }
 
     private Mono<Void> send(StoredEvent event) {
@@ -246,6 +262,8 @@ final class ComponentRelay {
                     }
                     return event;
                 }))
+                .onErrorResume(UndeliverableException.class, refusal -> keepAsDeadLetter(event, refusal)
+                        .thenReturn(event))
                 .onErrorResume(error -> failed(event, error).then(Mono.error(error)));
     }
 

@@ -175,6 +175,22 @@ public final class Outbox implements DatabaseService {
             }
 
             @Override
+            public Mono<Void> rememberStart(String instanceId, byte[] start) {
+                return ofTransaction()
+                        .flatMap(relay -> relay.database() instanceof JdbcDatabase
+                                ? Mono.fromRunnable(() -> TransactionStarts.remember(instanceId, start))
+                                : ReactiveTransactionStarts.remember(instanceId, start));
+            }
+
+            @Override
+            public Mono<byte[]> rememberedStart(String instanceId) {
+                return ofTransaction()
+                        .flatMap(relay -> relay.database() instanceof JdbcDatabase
+                                ? Mono.justOrEmpty(TransactionStarts.find(instanceId))
+                                : ReactiveTransactionStarts.find(instanceId));
+            }
+
+            @Override
             public Mono<Boolean> mayHave(String instanceId) {
                 return Flux.fromIterable(relays)
                         .concatMap(relay -> relay.mayHave(DESTINATION, instanceId))
@@ -228,7 +244,7 @@ public final class Outbox implements DatabaseService {
                 .orElse(Duration.ZERO);
     }
 
-    /** The events that a broker does not accept, and that are kept in the table. */
+    /** The events that a broker or a workflow does not accept, and that are kept in the table. */
     public long rejected() {
         return groups(true).mapToLong(OutboxTable.Group::events).sum();
     }

@@ -282,9 +282,18 @@ final class OutboxTable {
 
     /** Keeps an event, but {@link #next} does not return it any more, nor those with its key. */
     Mono<Void> reject(long id, String error) {
+        return mark(id, 1, error);
+    }
+
+    /** Keeps an event that is not tried again and blocks no other. Every release counts it as rejected, and otherwise leaves it alone. */
+    Mono<Void> keepAsDeadLetter(long id, String error) {
+        return mark(id, 2, error);
+    }
+
+    private Mono<Void> mark(long id, int rejected, String error) {
         String text = error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH));
         return database.update(
-                        "UPDATE " + name + " SET rejected = 1, error = :error WHERE id = :id",
+                        "UPDATE " + name + " SET rejected = " + rejected + ", error = :error WHERE id = :id",
                         Map.of("id", id, "error", text))
                 .then();
     }

@@ -36,14 +36,16 @@ public final class Admission {
     private final Set<Object> accepted = new HashSet<>();
     private @Nullable HistoryEvent start;
     private long bytes;
+    private boolean hasCancellation;
 
-    /** @param maxBytes for the events that wait. Results are accepted beyond that: their number is limited, and their work is done */
+    /** @param maxBytes for the events that wait. Results, whose number is limited and whose work is done, and one cancellation are accepted beyond that */
     public Admission(Instance instance, long maxBytes) {
         this.instance = instance;
         this.maxBytes = maxBytes;
         this.start = instance.start();
         this.bytes = Events.size(instance.inbox());
         for (HistoryEvent event : instance.inbox()) {
+            hasCancellation |= Events.isCancellation(event);
             Integer task = Events.resolvedTask(event);
             HistoryEvent open = task == null ? null : instance.history().openTask(task);
             if (open != null && Events.fits(event, open)) {
@@ -58,8 +60,20 @@ public final class Admission {
         Verdict verdict = event.hasExecutionStarted() ? judgeStart(event) : judgeOther(arrival);
         if (verdict == Verdict.ACCEPT) {
             bytes += Events.size(event);
+            hasCancellation |= Events.isCancellation(event);
         }
         return verdict;
+    }
+
+    /** Whether a call that has come {@link WithStart} needs that start. Otherwise it is judged like any other. */
+    public boolean needsStart(HistoryEvent call, HistoryEvent offered) {
+        String updateId = call.getEventRaised().getInlayCall().getUpdateId();
+        return start == null
+                || (instance.hasEnded()
+                        && !offered.getExecutionStarted().getInlayNeedsNewId()
+                        && !instance.raised().contains(RaisedEvents.fingerprint(call))
+                        && Restart.replies(instance)
+                                .noneMatch(reply -> reply.getId().equals(updateId)));
     }
 
     /** Accepts the timers that are due and have not fired, the earliest first. */
@@ -107,7 +121,7 @@ public final class Admission {
         } else if (isRepetition(start.getExecutionStarted(), event.getExecutionStarted())
                 || instance.raised().contains(RaisedEvents.fingerprint(event))) {
             return Verdict.DROP;
-        } else if (instance.hasEnded() && !event.getExecutionStarted().getInlayNeedsNewId()) {
+        } else if (instance.hasEnded() && mayReplace(start.getExecutionStarted(), event.getExecutionStarted())) {
             return Verdict.RESTART;
         } else if (isMidStep()
                 && event.getExecutionStarted().hasParentInstance()
@@ -119,6 +133,19 @@ public final class Admission {
                 ? Refusal.EXISTS.exception(
                         "the start needs an unused ID, but an ended workflow with ID '" + instance.id() + "' ", null)
                 : Refusal.alreadyExists(instance.id());
+    }
+
+    /** A parent that is retried chooses the same ids for its children as in its failed run. */
+    private static boolean mayReplace(ExecutionStartedEvent ended, ExecutionStartedEvent next) {
+        ParentInstanceInfo before = ended.getParentInstance();
+        ParentInstanceInfo parent = next.getParentInstance();
+        return !next.getInlayNeedsNewId()
+                || (next.getInlayIsRetried()
+                        && before.getAppID().equals(parent.getAppID())
+                        && before.getWorkflowInstance()
+                                .getInstanceId()
+                                .equals(parent.getWorkflowInstance().getInstanceId())
+                        && !before.getWorkflowInstance().equals(parent.getWorkflowInstance()));
     }
 
     /** A child keeps its parent when it continues as new, but not its execution id. */
@@ -211,7 +238,7 @@ public final class Admission {
         } else if (instance.history().stall() != null && !event.getEventRaised().hasInlayCall()) {
             // As in Dapr. The call of a method waits in the inbox, as during a deployment that is rolled back.
             throw Refusal.STALLED.exception();
-        } else if (bytes + Events.size(event) > maxBytes) {
+        } else if (bytes + Events.size(event) > maxBytes && (hasCancellation || !Events.isCancellation(event))) {
             throw Refusal.INBOX_FULL.exception("the limit of " + maxBytes + " bytes is reached: ", null);
         }
         return once(fingerprint);

@@ -40,12 +40,6 @@ public record Commit(
                 .withInInbox(events);
     }
 
-    /** Uses the id of a workflow that has ended for another one. */
-    public static Commit restart(Instance instance, HistoryEvent start) {
-        return new Commit(
-                instance.generation() + 1, List.of(), List.of(start), null, RecentEvents.getDefaultInstance());
-    }
-
     public Commit withInInbox(List<HistoryEvent> events) {
         return events.isEmpty()
                 ? this

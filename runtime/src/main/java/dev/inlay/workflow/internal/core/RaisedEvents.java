@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recognizes a start, a raised event, a suspension or a resumption that its sender repeats, also when the workflow has continued as new in the meantime. Senders give each event
+ * Recognizes a start, a raised event, a suspension or a resumption that its sender repeats, also when the workflow has continued as new or was replaced in the meantime. Senders give each event
  * a timestamp of its own. Not thread-safe.
  */
 final class RaisedEvents {
@@ -41,6 +41,10 @@ final class RaisedEvents {
     void add(HistoryEvent event) {
         if (event.hasWorkflowStarted()) {
             stepSecond = event.getTimestamp().getSeconds();
+        }
+        long precedingStart = event.getEventRaised().getInlayCall().getPrecedingStart();
+        if (precedingStart != 0) {
+            known.put(precedingStart, Math.max(stepSecond, event.getTimestamp().getSeconds()));
         }
         // The start of a later generation has no sender, and a tight loop would have very many.
         if (event.hasEventRaised()

@@ -12,10 +12,16 @@ public record Run(String instanceId, long generation, ExecutionStartedEvent star
         return Events.executionId(start.getWorkflowInstance());
     }
 
+    /** The one with which its history began. It differs only after a {@linkplain RetryPlan retry} that has kept a part of that. */
+    public String firstExecutionId() {
+        String first = start.getInlayNotes().getFirstExecutionId();
+        return first.isEmpty() ? executionId() : first;
+    }
+
     /** The id of its ticket for queues, which stays the same when it continues as new. */
     public String ticket() {
         return start.getInlayNotes().getTicket().isEmpty()
-                ? executionId()
+                ? firstExecutionId()
                 : start.getInlayNotes().getTicket();
     }
 

@@ -31,6 +31,17 @@ record DefaultBlockingClient(WorkflowClient client) implements BlockingWorkflowC
     }
 
     @Override
+    public <W> String signalWithStart(Class<W> type, StartOptions options, Consumer<W> run, Consumer<W> signal) {
+        return Objects.requireNonNull(await(client.signalWithStart(type, options, run, signal)));
+    }
+
+    @Override
+    public <W, R> @Nullable R updateWithStart(
+            Class<W> type, StartOptions options, Consumer<W> run, String updateId, Function<W, @Nullable R> update) {
+        return await(client.updateWithStart(type, options, run, updateId, update));
+    }
+
+    @Override
     public <W, R> @Nullable R query(Class<W> type, String id, Function<W, @Nullable R> query) {
         return await(client.query(type, id, query));
     }
@@ -78,6 +89,11 @@ record DefaultBlockingClient(WorkflowClient client) implements BlockingWorkflowC
     @Override
     public void resume(String id) {
         await(client.resume(id));
+    }
+
+    @Override
+    public void retry(String id) {
+        await(client.retry(id));
     }
 
     @Override

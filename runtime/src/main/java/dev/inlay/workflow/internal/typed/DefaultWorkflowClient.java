@@ -35,7 +35,9 @@ import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Restart;
 import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.WithStart;
 import dev.inlay.workflow.internal.search.Rows;
 import dev.inlay.workflow.internal.search.WorkflowQuery;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
@@ -47,6 +49,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -107,20 +110,59 @@ final class DefaultWorkflowClient implements WorkflowClient {
     @Override
     public <W> Mono<String> start(Class<W> type, StartOptions options, Consumer<W> run) {
         return Mono.defer(() -> {
-            String id = options.id().isEmpty() ? RandomIds.uuid() : options.id();
+            String id = idOf(options);
             return call(
                     id,
-                    workflows -> workflows.start(request(id, options, record(type, Run.class, run)), event -> {
-                        HistoryEvent.Builder start = event.toBuilder();
-                        start.getExecutionStartedBuilder().setInlayNeedsNewId(!options.replacesEnded());
-                        return deliveries
-                                .send(
-                                        id,
-                                        start.build(),
-                                        options.id().isEmpty() ? Mono.empty() : checkIsFree(workflows, options))
-                                .onErrorComplete(
-                                        error -> options.toleratesExisting() && Refusal.of(error) == Refusal.EXISTS);
-                    }));
+                    workflows -> withStart(
+                            workflows,
+                            id,
+                            options,
+                            record(type, Run.class, run),
+                            start -> deliveries.start(
+                                    id,
+                                    start,
+                                    options,
+                                    options.id().isEmpty() ? Mono.empty() : checkIsFree(workflows, options))));
+        });
+    }
+
+    @Override
+    public <W> Mono<String> signalWithStart(Class<W> type, StartOptions options, Consumer<W> run, Consumer<W> signal) {
+        return Mono.defer(() -> {
+            String id = idOf(options);
+            return call(id, workflows -> {
+                Recorder.Call first = record(type, Run.class, run);
+                EventRaisedEvent event = event(record(type, Signal.class, signal), "");
+                Mono<Void> check = options.replacesEnded() ? Mono.empty() : checkHasNotEnded(workflows, id);
+                return withStart(
+                        workflows,
+                        id,
+                        options,
+                        first,
+                        start -> deliveries.send(id, WithStart.pack(workflows.raised(id, event), start), check));
+            });
+        });
+    }
+
+    private static String idOf(StartOptions options) {
+        return options.id().isEmpty() ? RandomIds.uuid() : options.id();
+    }
+
+    /** @param sender gets the event that starts the workflow */
+    private static Mono<String> withStart(
+            Workflows workflows,
+            String id,
+            StartOptions options,
+            Recorder.Call run,
+            Function<HistoryEvent, Mono<Void>> sender) {
+        return workflows.start(request(id, options, run), event -> {
+            HistoryEvent.Builder start = event.toBuilder();
+            start.getExecutionStartedBuilder().setInlayNeedsNewId(!options.replacesEnded());
+            Duration timeout = options.timeout();
+            if (timeout != null) {
+                start.getExecutionStartedBuilder().getInlayNotesBuilder().setTimeoutMillis(timeout.toMillis());
+            }
+            return sender.apply(start.build());
         });
     }
 
@@ -149,6 +191,10 @@ final class DefaultWorkflowClient implements WorkflowClient {
                 .flatMap(other -> Mono.error(Refusal.alreadyExists(options.id())));
     }
 
+    private static Mono<Void> checkHasNotEnded(Workflows workflows, String id) {
+        return workflows.status(id).filter(Workflows::hasEnded).flatMap(ended -> Mono.error(Refusal.ENDED.exception()));
+    }
+
     private static EventRaisedEvent event(Recorder.Call call, String updateId) {
         EventRaisedEvent.Builder event =
                 EventRaisedEvent.newBuilder().setName(call.handler().name());
@@ -163,8 +209,8 @@ final class DefaultWorkflowClient implements WorkflowClient {
     public <W> Mono<Void> signal(Class<W> type, String id, Consumer<W> signal) {
         return call(
                 id,
-                workflows -> deliveries.send(
-                        id, workflows.raised(id, event(record(type, Signal.class, signal), "")), Mono.empty()));
+                workflows ->
+                        deliveries.signal(id, workflows.raised(id, event(record(type, Signal.class, signal), ""))));
     }
 
     @Override
@@ -183,6 +229,30 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public <W, R> Mono<R> update(Class<W> type, String id, String updateId, Function<W, @Nullable R> update) {
+        return sendUpdate(type, id, updateId, update, (workflows, event) -> deliveries.sendAtOnce(id, event));
+    }
+
+    @Override
+    public <W, R> Mono<R> updateWithStart(
+            Class<W> type, StartOptions options, Consumer<W> run, String updateId, Function<W, @Nullable R> update) {
+        return Mono.defer(() -> {
+            String id = idOf(options);
+            return sendUpdate(type, id, updateId, update, (workflows, event) -> withStart(
+                            workflows,
+                            id,
+                            options,
+                            record(type, Run.class, run),
+                            start -> deliveries.sendAtOnce(id, WithStart.pack(event, start)))
+                    .then());
+        });
+    }
+
+    private <W, R> Mono<R> sendUpdate(
+            Class<W> type,
+            String id,
+            String updateId,
+            Function<W, @Nullable R> update,
+            BiFunction<Workflows, HistoryEvent, Mono<Void>> sender) {
         Mono<Callable<@Nullable R>> answered = call(id, workflows -> {
             if (updateId.isEmpty() || updateId.length() > MAX_UPDATE_ID) {
                 throw new IllegalArgumentException("the id of an update has " + updateId.length()
@@ -190,8 +260,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
             }
             Recorder.Call call = recordWithResult(type, Update.class, update);
             Mono<UpdateReply> reply = existing(workflows, id).mapNotNull(instance -> replyIn(instance, updateId));
-            return deliveries
-                    .sendAtOnce(id, workflows.raised(id, event(call, updateId)))
+            return sender.apply(workflows, workflows.raised(id, event(call, updateId)))
                     .onErrorComplete(error -> Refusal.of(error) == Refusal.ENDED)
                     .then(deliveries.poll(reply, Workflows.MAX_WAIT))
                     .switchIfEmpty(Mono.error(() -> Refusal.RETRY.exception(
@@ -225,11 +294,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     /** Null while one can still come. */
     private static @Nullable UpdateReply replyIn(Instance instance, String updateId) {
-        Optional<UpdateReply> reply = instance.history().events().stream()
-                .map(event -> event.hasExecutionStarted()
-                        ? event.getExecutionStarted().getInlayNotes()
-                        : event.getWorkflowStarted().getInlayNotes())
-                .flatMap(notes -> notes.getRepliesList().stream())
+        Optional<UpdateReply> reply = Restart.replies(instance)
                 .filter(each -> each.getId().equals(updateId))
                 .findFirst();
         if (reply.isEmpty() && instance.hasEnded()) {
@@ -387,6 +452,11 @@ final class DefaultWorkflowClient implements WorkflowClient {
     @Override
     public Mono<Void> resume(String id) {
         return call(id, workflows -> workflows.resume(id, ExecutionResumedEvent.getDefaultInstance()));
+    }
+
+    @Override
+    public Mono<Void> retry(String id) {
+        return call(id, workflows -> workflows.retry(id));
     }
 
     @Override

@@ -1,26 +1,24 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.deadletter.UndeliverableException;
 import dev.inlay.internal.delivery.Backoff;
-import dev.inlay.message.MessageHeaders;
+import dev.inlay.message.RandomIds;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
-import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.Workflows;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.WithStart;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** Sends starts and raised events to workflows: at once, or through an outbox. Thread-safe. */
 record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
-
-    /** Every outbox takes this much. */
-    private static final int MAX_IN_TRANSACTION = 512 << 10;
 
     /** How long a read waits for signals that are committed. It must also work for a workflow that takes none. */
     private static final Duration READ_DELAY = Duration.ofSeconds(5);
@@ -29,10 +27,32 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
 
     /** @param check comes first in a transaction, because after its commit the caller could not be told of a refusal */
     Mono<Void> send(String id, HistoryEvent event, Mono<Void> check) {
-        Mono<Void> direct = Mono.defer(() -> sendAtOnce(id, event));
-        return outbox == null
-                ? direct
-                : outbox.offer(() -> stored(id, event), check).flatMap(isStored -> isStored ? Mono.empty() : direct);
+        return isStored(() -> OutboxRows.of(id, event, false), check)
+                .flatMap(isStored -> isStored ? Mono.empty() : sendAtOnce(id, event));
+    }
+
+    private Mono<Boolean> isStored(Supplier<PublishRequest> row, Mono<Void> check) {
+        return outbox == null ? Mono.just(false) : outbox.offer(row, check);
+    }
+
+    /** @param check as for {@link #send}. A start that only ensures an open run has none, because the present run can end before the commit */
+    Mono<Void> start(String id, HistoryEvent start, StartOptions options, Mono<Void> check) {
+        boolean ensuresRun = options.replacesEnded() && options.toleratesExisting();
+        Mono<Void> remember = Mono.defer(
+                () -> ensuresRun && outbox != null ? outbox.rememberStart(id, start.toByteArray()) : Mono.empty());
+        return isStored(() -> OutboxRows.of(id, start, options.toleratesExisting()), ensuresRun ? Mono.empty() : check)
+                .flatMap(isStored -> isStored ? remember : sendAtOnce(id, start))
+                .onErrorComplete(error -> options.toleratesExisting() && Refusal.of(error) == Refusal.EXISTS);
+    }
+
+    /** If its transaction has ensured an open run, the signal takes a copy of that start along. */
+    Mono<Void> signal(String id, HistoryEvent signal) {
+        return (outbox == null ? Mono.<byte[]>empty() : outbox.rememberedStart(id))
+                .flatMap(start -> Mono.fromCallable(
+                        () -> WithStart.packCopy(signal, HistoryEvent.parseFrom(start), RandomIds.uuid())))
+                .filter(both -> both.getSerializedSize() <= OutboxRows.MAX_BYTES)
+                .defaultIfEmpty(signal)
+                .flatMap(event -> send(id, event, Mono.empty()));
     }
 
     /** Completes when what was committed for the workflow has reached it. That can wait for the next owner of the outbox. */
@@ -69,8 +89,7 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
         return outbox == null
                 ? call
                 : call.onErrorResume(
-                        error -> Refusal.of(error) == Refusal.NOT_FOUND || Refusal.of(error) == Refusal.ENDED,
-                        absent -> awaitRelay(id).then(call));
+                        Deliveries::findsNoRun, absent -> awaitRelay(id).then(call));
     }
 
     /** Repeats an attempt with a back-off until it has a value. Empty after the limit. */
@@ -84,41 +103,38 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
         });
     }
 
-    /** The key keeps the events of one workflow in order. */
-    private static PublishRequest stored(String id, HistoryEvent event) {
-        if (event.getSerializedSize() > MAX_IN_TRANSACTION) {
-            throw Refusal.INVALID.exception(
-                    "the arguments have " + event.getSerializedSize() + " bytes (expected: at most "
-                            + MAX_IN_TRANSACTION + " in a transaction): ",
-                    null);
-        }
-        return new PublishRequest(
-                WorkflowOutbox.DESTINATION,
-                "workflows",
-                event.toByteArray(),
-                "application/x-protobuf",
-                Map.of(BrokerMessage.KEY, id),
-                MessageHeaders.empty());
+    /** Fails with an {@link UndeliverableException} if another attempt would not help, so that the row blocks no later one. */
+    Mono<Void> relay(PublishRequest row) {
+        String id = OutboxRows.idOf(row);
+        return Mono.fromCallable(() -> OutboxRows.eventOf(row)).flatMap(event -> deliver(id, event)
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.EXISTS && OutboxRows.toleratesExisting(row))
+                .onErrorMap(
+                        Deliveries::isFinal,
+                        refusal -> new UndeliverableException("the " + describe(event) + " was refused: "
+                                + CallFailures.of(id, refusal).getMessage())));
     }
 
-    /** What can never be delivered is logged and skipped, because it would block the later events of its workflow for good. */
-    Mono<Void> relay(PublishRequest stored) {
-        String id = Objects.requireNonNull(stored.metadata().get(BrokerMessage.KEY));
-        return Mono.fromCallable(() -> HistoryEvent.parseFrom(stored.data()))
-                .flatMap(
-                        event -> block.engine().client().send(id, event).onErrorResume(Deliveries::isFinal, refusal -> {
-                            LoggerFactory.getLogger("dapr.runtime.wfengine")
-                                    .error(
-                                            "The committed {} of the workflow '{}' is skipped: {}",
-                                            event.hasExecutionStarted()
-                                                    ? "start"
-                                                    : "signal '"
-                                                            + event.getEventRaised()
-                                                                    .getName() + "'",
-                                            id,
-                                            CallFailures.of(id, refusal).getMessage());
-                            return Mono.empty();
-                        }));
+    /** Any release can take a signal whose start has had its effect, so only the others wait for the end of an upgrade. */
+    private Mono<Void> deliver(String id, HistoryEvent event) {
+        Workflows workflows = block.engine().client();
+        return OutboxRows.followsStart(event)
+                ? workflows
+                        .send(id, WithStart.unpack(event).call())
+                        .onErrorResume(Deliveries::findsNoRun, absent -> workflows.send(id, event))
+                : workflows.send(id, event);
+    }
+
+    private static String describe(HistoryEvent event) {
+        if (event.hasExecutionStarted()) {
+            return "start";
+        }
+        return Events.isCancellation(event)
+                ? "cancellation"
+                : "signal '" + event.getEventRaised().getName() + "'";
+    }
+
+    private static boolean findsNoRun(Throwable error) {
+        return Refusal.of(error) == Refusal.NOT_FOUND || Refusal.of(error) == Refusal.ENDED;
     }
 
     private static boolean isFinal(Throwable error) {

@@ -185,7 +185,7 @@ final class Flow implements WorkflowContext {
     public UUID uuid() {
         beforeChange();
         return UUID.nameUUIDFromBytes(
-                (run.executionId() + "/uuid/" + uuids++ + parts.version().nextUuidSalt(run))
+                (run.firstExecutionId() + "/uuid/" + uuids++ + parts.version().nextUuidSalt(run))
                         .getBytes(StandardCharsets.UTF_8));
     }
 

@@ -17,6 +17,12 @@ public interface WorkflowOutbox {
      */
     Mono<Boolean> offer(Supplier<PublishRequest> event, Mono<Void> check);
 
+    /** Keeps a start that was just offered until the subscriber's transaction ends, for the signals that follow it. */
+    Mono<Void> rememberStart(String instanceId, byte[] start);
+
+    /** The first start that the subscriber's transaction has remembered for a workflow, if any. Stays on the subscriber's thread. */
+    Mono<byte[]> rememberedStart(String instanceId);
+
     /** False if nothing that was committed for this workflow is still waiting. */
     Mono<Boolean> mayHave(String instanceId);
 }

@@ -35,6 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -220,6 +221,65 @@ class WorkflowTransactionTests {
         bank.commit(add(id, "d"), add(id, "."));
 
         assertThat(bank.result(id)).isEqualTo(">abcd.");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_signal_with_start_happens_if_and_only_if_its_transaction_commits(Setup setup) throws IOException {
+        use(setup);
+        Function<String, Mono<String>> send = text -> bank.workflows.signalWithStart(
+                Tally.class, StartOptions.withId(id), tally -> tally.run(text), tally -> tally.add(text));
+
+        bank.rollBack(send.apply("x"));
+        bank.commit(send.apply("a"), send.apply("."));
+
+        assertThat(bank.result(id)).isEqualTo("aa.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EXCLUDE, names = "ISOLATED")
+    void a_signal_takes_along_the_start_by_which_its_transaction_has_ensured_a_run(Setup setup) throws IOException {
+        use(setup);
+        StartOptions anyRun = StartOptions.withId(id).replaceEnded().unlessExists();
+        // As if the start had found a run that has ended since.
+        Mono<Void> noEffect = bank.sql("DELETE FROM inlay_outbox WHERE message_key = '" + id + "'");
+
+        bank.commit(bank.workflows.start(Tally.class, anyRun, tally -> tally.run("next ")), noEffect, add(id, "b."));
+
+        assertThat(bank.result(id)).isEqualTo("next b.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EXCLUDE, names = "ISOLATED")
+    void a_signal_that_is_refused_after_the_commit_is_kept_blocks_no_other_and_can_be_delivered_again(Setup setup)
+            throws IOException {
+        use(setup);
+        String deadLetters = " WHERE rejected = 2 AND message_key = '" + id + "'";
+
+        bank.commit(add(id, "early."), tally(id), add(id, "a"));
+        add(id, "b").block(LIMIT);
+
+        assertThat(bank.admin.queryForList("SELECT error FROM inlay_outbox" + deadLetters, String.class))
+                .containsExactly("the signal 'add' was refused: the workflow '" + id + "' does not exist");
+        bank.admin.update("UPDATE inlay_outbox SET rejected = 0" + deadLetters);
+        assertThat(bank.result(id)).isEqualTo(">abearly.");
+        awaitEmptyOutbox();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JPA", "H2"})
+    void the_retry_of_a_workflow_commits_the_activity_whose_attempts_have_failed_for_good(Setup setup)
+            throws IOException {
+        use(setup);
+        Mono<Integer> fourth =
+                count.filter(run -> run > 3).switchIfEmpty(Mono.error(new IllegalStateException("not yet")));
+        assertThatThrownBy(() -> bank.result(bank.strictErrand(id, bank.book(id), fourth)))
+                .hasMessageContaining("not yet");
+
+        bank.workflows.blocking().retry(id);
+
+        assertThat(bank.result(id)).isEqualTo("4");
+        assertThat(bank.bookings(id)).containsExactly(id);
     }
 
     @ParameterizedTest

@@ -30,12 +30,13 @@ class Refunds implements ApplicationRunner {
 
     @Override
     public void run(ApplicationArguments arguments) {
-        for (String id : List.of("waiting", "declined", "stalled", "signalled", "cancelled", "terminated", "remote")) {
+        for (String id : List.of("waiting", "declined", "stalled", "signalled", "cancelled", "terminated", "remote", "retried")) {
             StartOptions options = StartOptions.withId(id).tag("customer", id.equals("declined") ? "ann" : "bob");
             workflows.start(Refund.class, options, refund -> refund.run(new Parcel(id, "<b>kettle</b>", 4990))).block();
         }
         workflows.update(Refund.class, "waiting", refund -> refund.deduct(500)).block();
         workflows.signal(Refund.class, "declined", refund -> refund.decide(true)).block();
+        workflows.signal(Refund.class, "retried", refund -> refund.decide(true)).block();
         System.out.println("The refunds have started");
     }
 }
@@ -112,7 +113,7 @@ class ReturnsDesk {
 
     @Activity(attempts = 1)
     public String repay(Parcel parcel) {
-        if (parcel.id().equals("declined") && calls.merge("repay", 1, Integer::sum) == 1) {
+        if (List.of("declined", "retried").contains(parcel.id()) && calls.merge("repay " + parcel.id(), 1, Integer::sum) == 1) {
             throw new IllegalStateException("the bank has declined the transfer");
         }
         return "repaid";

@@ -30,6 +30,7 @@ import picocli.CommandLine.ScopeType;
             CancelWorkflows.class,
             TerminateWorkflows.class,
             PurgeWorkflows.class,
+            RetryWorkflows.class,
             RerunWorkflow.class
         })
 public final class WorkflowCommand {

@@ -107,6 +107,7 @@ class WorkflowTests {
 
     @Test
     void aSearchLeadsToAWorkflowAndFromThereToItsChildAndItsTrace() {
+        openWhenItHas("/workflows?tags=customer%3Dann", "tbody .failed");
         openWhenItHas("/workflows", "tbody .failed");
         find("[name=tags]").sendKeys("customer=ann");
         find("option[value=FAILED]").click();
@@ -204,13 +205,13 @@ class WorkflowTests {
     }
 
     @Test
-    void aRetryContinuesAtTheStepThatHasFailed() {
-        openWhenItHas("/workflow?app=returns&id=declined", "#retry");
+    void theRetryOfACompensatedWorkflowStartsOverUnderItsId() {
+        openWhenItHas("/workflow?app=returns&id=retried", "#retry");
         find("#retry summary").click();
-        assertThat(find("#retry b").getText()).endsWith("repay");
+        assertThat(find("#retry form").getText()).contains("All steps run again", "repay");
         find("#retry button").click();
 
-        awaitTexts("h1", "declined-rerun");
         awaitTexts(STATUS, "completed");
+        awaitTexts("h1", "retried");
     }
 }

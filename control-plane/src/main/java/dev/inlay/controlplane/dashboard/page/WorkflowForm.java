@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Signals, cancels, terminates or reruns a workflow. */
+/** Signals, cancels, terminates, retries or reruns a workflow. */
 record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkflowForm.class);
@@ -47,14 +47,14 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
     private Mono<String> change(Parameters form, String app, String id, String action) {
         return switch (action) {
             case "signal" -> signal(form, app, id).thenReturn(id);
-            case "cancel", "terminate" ->
+            case "cancel", "terminate", "retry" ->
                 workflows
                         .post(form.viewer(), app, WorkflowApi.pathOf(id) + "/" + action, "")
                         .thenReturn(id);
             case "rerun" -> rerun(form, app, id);
             default ->
                 throw new IllegalArgumentException(
-                        "The form has no action (expected: signal, cancel, terminate or rerun).");
+                        "The form has no action (expected: signal, cancel, terminate, retry or rerun).");
         };
     }
 

@@ -40,7 +40,8 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
      * @param startTime for which it is scheduled
      * @param stuck why it is stalled or stuck
      * @param canRerun whether it has ended, and is no child
-     * @param retry the step that has made it fail, if it can be rerun
+     * @param retryFrom {@code start} or {@code failure}, if it can be retried
+     * @param failedStep the name of the step that has made it fail
      */
     record Detail(
             WorkflowSummary summary,
@@ -54,7 +55,8 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
             @Nullable Reference rerunOf,
             @Nullable Reference trace,
             boolean canRerun,
-            WorkflowTimeline.@Nullable Row retry,
+            String retryFrom,
+            String failedStep,
             Steps steps) {}
 
     /** @param link empty if the dashboard cannot show it */
@@ -126,7 +128,8 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
                 reference(request, "", history.rerunOf()),
                 trace(request.viewer(), history.traceId()),
                 canRerun,
-                cause == null ? null : timeline.row(cause, ""),
+                status.path("retryFrom").asText(),
+                cause == null ? "" : cause.name,
                 steps(request, history.steps(), timeline));
         long payloads = status.path("input").asText().length()
                 + history.steps().stream()

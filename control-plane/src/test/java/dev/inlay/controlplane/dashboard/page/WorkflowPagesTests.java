@@ -187,7 +187,7 @@ class WorkflowPagesTests {
     void textOfWorkflowsIsNeverHtml() {
         String failure = "{'errorType':'E','errorMessage':'E','stackTrace':'E'}";
         String fields = ",'tags':{'E':'E'},'version':'E','input':'E','output':'E','customStatus':'E','stuck':'E',"
-                + "'failure':" + failure;
+                + "'retryFrom':'start','failure':" + failure;
         String events = """
             {AT,'taskScheduled':{'name':'E','input':'E','taskExecutionId':'x','rerunParentInstanceInfo':{'instanceID':'E'}}},
             {AT,'taskFailed':{'failureDetails':FAILURE}},
@@ -209,7 +209,8 @@ class WorkflowPagesTests {
                     assertThat(page.status()).as(page.body()).isEqualTo(200);
                     assertThat(page.body()).contains("&lt;img src=x").doesNotContain("<img src=x");
                 });
-        assertThat(get(PAGE).body()).contains("2 attempts", "Retry", "Rerun from this step", "Rerun of");
+        assertThat(get(PAGE).body())
+                .contains("2 attempts", "Retry", "All steps run again", "Rerun from this step", "Rerun of");
     }
 
     @Test
@@ -291,6 +292,7 @@ class WorkflowPagesTests {
                         submit("action=signal&name=a%2Fb%3F&payload=1.10"),
                         submit("action=signal&name=go"),
                         submit("action=cancel"),
+                        submit("action=retry"),
                         submit("action=terminate")))
                 .extracting(Reply::location)
                 .containsOnly(PAGE);
@@ -301,6 +303,7 @@ class WorkflowPagesTests {
                         "/v1.0/workflows/dapr/a/raiseEvent/a%2Fb%3F 1.10",
                         "/v1.0/workflows/dapr/a/raiseEvent/go",
                         ONE + "/cancel",
+                        ONE + "/retry",
                         ONE + "/terminate",
                         ONE + "/rerun {\"eventId\":0,\"newInstanceId\":\"b\"}");
     }

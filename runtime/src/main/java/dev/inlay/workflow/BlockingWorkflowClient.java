@@ -67,7 +67,7 @@ public interface BlockingWorkflowClient {
     /**
      * Sends a signal to a workflow, and starts the workflow first if it does not exist. With
      * {@link StartOptions#replaceEnded}, it also starts a new workflow in the place of one that has ended. The start
-     * and the signal are stored atomically. The {@code @Run} method of a new workflow begins before the signal arrives.
+     * and the signal are stored atomically. A new workflow gets the signal where its {@code @Run} method first waits.
      *
      * @param <W> the type of the workflow
      * @param type the {@link Workflow @Workflow} class or interface
@@ -232,6 +232,7 @@ public interface BlockingWorkflowClient {
      * {@link #terminate}.
      *
      * <p>Running activities finish first and are not retried, and child workflows in this application are cancelled.
+     * With {@code inlay.workflows.interrupt-activities}, the activities are interrupted.
      * The code of the workflow then gets a {@link WorkflowCancellation} where it waits or takes its next step. A
      * workflow that takes no further step completes normally. A second call has no effect. Only workflows that are
      * written as {@link Workflow @Workflow} classes can be cancelled.
@@ -271,9 +272,9 @@ public interface BlockingWorkflowClient {
     /**
      * Runs a failed workflow again under the same id, with the signals and updates that it has accepted.
      *
-     * <p>If an activity or a child has failed and no other one has begun since, the workflow continues with another
-     * attempt of that step. Otherwise, as after a compensation, the workflow starts over and repeats all steps. A step
-     * that runs again has a new {@linkplain ActivityContext#idempotencyKey idempotency key}.
+     * <p>If an activity or a child has failed and no other one has begun since, the workflow continues with further
+     * attempts of that step. Otherwise, as after a compensation, the workflow starts over and repeats all steps, with
+     * new {@linkplain ActivityContext#idempotencyKey idempotency keys}.
      *
      * @param id the id of the workflow
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code INVALID} if the

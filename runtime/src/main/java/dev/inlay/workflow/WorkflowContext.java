@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -221,6 +222,35 @@ public interface WorkflowContext {
      * @return the proxy
      */
     <W> W child(Class<W> type, String id);
+
+    /**
+     * Starts a detached workflow in this application, and waits only until the start is stored. Unlike a child, that
+     * workflow is not awaited, cancelled, terminated or purged together with this one.
+     *
+     * @param <W> the type of the new workflow
+     * @param type its {@link Workflow @Workflow} class or interface
+     * @param options its id and other options. A random id is the same in each replay
+     * @param run a function that calls the {@link Run @Run} method with its arguments
+     * @return the id of the new workflow
+     * @throws WorkflowFailure of the type {@link WorkflowCallException} if the id is invalid or in use
+     */
+    default <W> String start(Class<W> type, StartOptions options, Consumer<W> run) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement start");
+    }
+
+    /**
+     * Sends a signal to a workflow in this application, such as a child or the parent, and waits until the signal is
+     * stored. The workflow gets the signal once, also after a crash.
+     *
+     * @param <W> the type of the receiving workflow
+     * @param type its {@link Workflow @Workflow} class or interface
+     * @param id its id
+     * @param signal a function that calls one {@link Signal @Signal} method with its arguments
+     * @throws WorkflowFailure of the type {@link WorkflowCallException} if the workflow does not exist or has ended
+     */
+    default <W> void signal(Class<W> type, String id, Consumer<W> signal) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement signal");
+    }
 
     /**
      * Registers a compensation, which undoes a step if the workflow fails or is cancelled. This is the saga pattern.

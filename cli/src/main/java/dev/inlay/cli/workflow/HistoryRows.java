@@ -27,7 +27,7 @@ final class HistoryRows {
             "ATTRS=attrs");
 
     /** The other field of an event names its type. */
-    private static final Set<String> COMMON_FIELDS = Set.of("eventId", "timestamp", "router");
+    private static final Set<String> COMMON_FIELDS = Set.of("eventId", "timestamp", "router", "inlayRetry");
 
     /** The types whose ids {@code rerun} takes. */
     private static final Set<String> TASKS = Set.of("TaskScheduled", "TimerCreated", "ChildWorkflowCreated");
@@ -49,7 +49,8 @@ final class HistoryRows {
             row.put("appID", appId);
             row.put("play", play);
             row.put("type", type);
-            row.put("name", content.text("name"));
+            JsonObject retry = event.object("inlayRetry");
+            row.put("name", content.has("name") ? content.text("name") : retry.text("activity"));
             if (TASKS.contains(type) || event.number("eventId") > 0) {
                 row.put("eventId", event.number("eventId"));
             }
@@ -62,7 +63,7 @@ final class HistoryRows {
             row.put("status", status(type, content));
             row.put(
                     "details",
-                    details(type, content, Cells.elapsed(events.get(0).time("timestamp"), time)));
+                    details(type, content, retry, Cells.elapsed(events.get(0).time("timestamp"), time)));
             row.put("router", router(event.object("router")));
             row.put(
                     "executionId",
@@ -103,7 +104,8 @@ final class HistoryRows {
         };
     }
 
-    private static String details(String type, JsonObject content, String sinceStart) {
+    /** @param retry what an event says about the earlier attempts that it has overwritten */
+    private static String details(String type, JsonObject content, JsonObject retry, String sinceStart) {
         Map<String, String> details = new LinkedHashMap<>();
         switch (type) {
             case "TaskCompleted", "TaskFailed", "ChildWorkflowCompleted", "ChildWorkflowFailed" ->
@@ -122,7 +124,8 @@ final class HistoryRows {
                 content.object("parentInstance").object("workflowInstance").text("instanceId"));
         details.put("waitsFor", content.object("externalEvent").text("name"));
         details.put("rerunParent", content.object("rerunParentInstanceInfo").text("instanceID"));
-        details.put("error", content.object("failureDetails").text("errorMessage"));
+        details.put("attempts", retry.has("attempts") ? Integer.toString(retry.number("attempts")) : "");
+        details.put("error", content.object("failureDetails").text("errorMessage") + retry.text("errorMessage"));
         return join(details, ",");
     }
 

@@ -1,6 +1,5 @@
 package dev.inlay.workflow.internal;
 
-import java.util.function.BooleanSupplier;
 import dev.inlay.internal.concurrent.Alarm;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.AttemptId;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -58,8 +58,9 @@ final class AttemptStops implements Worker {
             Workers workers,
             Messenger messenger,
             Function<String, @Nullable WorkflowActor> active,
-            BooleanSupplier areShared, TimeSource time) {
-this.areShared = areShared;
+            BooleanSupplier areShared,
+            TimeSource time) {
+        this.areShared = areShared;
         this.worker = worker;
         this.workers = workers;
         this.messenger = messenger;
@@ -100,7 +101,9 @@ this.areShared = areShared;
     private synchronized StopSignal add(String instanceId, AttemptId attempt) {
         StopSignal signal = new StopSignal();
         running.computeIfAbsent(instanceId, absent -> new LinkedHashMap<>()).put(signal, attempt);
-if (areShared.getAsBoolean()) { polls.checkIn(0); }
+        if (areShared.getAsBoolean()) {
+            polls.checkIn(0);
+        }
         return signal;
     }
 

@@ -41,7 +41,9 @@ final class Ledger {
 
     /** If only some overwritten events were stored, the repeated step would give its tasks other ids. */
     private boolean isAhead(Obligation obligation, Commit commit) {
-        return parts.writesDaprReminders() && obligation.needsGuard() && commit.replaced().isEmpty();
+        return parts.writesDaprReminders()
+                && obligation.needsGuard()
+                && commit.replaced().isEmpty();
     }
 
     /** What storing these events owes: the timer of a start in the future. */

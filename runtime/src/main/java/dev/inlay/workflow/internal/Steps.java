@@ -1,10 +1,9 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.workflow.internal.core.Run;
-
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
 import java.time.Duration;
 import java.time.Instant;

@@ -145,7 +145,8 @@ class WorkflowAttemptStopTests {
         beans.assertStalled("w", "the history exceeds");
         beans.calls.clear();
 
-        assertThatThrownBy(() -> beans.result("w")).hasRootCauseMessage("the workflow has not ended within its timeout");
+        assertThatThrownBy(() -> beans.result("w"))
+                .hasRootCauseMessage("the workflow has not ended within its timeout");
         assertThat(beans.calls).containsExactly("undo");
     }
 

@@ -59,6 +59,20 @@ class WorkflowLastSignalTests {
     }
 
     @Test
+    void aRunThatWouldNeverWaitGetsTheSignalOfItsStart() {
+        beans.deploy(run -> run.items.isEmpty()
+                ? "nothing"
+                : run.shop.slow(run.items.get(0)).block());
+        lab.result(beans.client()
+                .signalWithStart(
+                        Script.class, StartOptions.withId("w"), script -> script.run(""), script -> script.add("a")));
+        lab.pass(Duration.ofSeconds(1));
+        lab.killAll();
+
+        assertThat(beans.result("w")).isEqualTo("a");
+    }
+
+    @Test
     void aSignalBehindTheOneThatEndsTheRunStillHasItsMethodCalled() {
         beans.deploy(run -> {
             run.onSignal = item -> run.flow.async(

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.workflow.ActivityFailure;
 import dev.inlay.workflow.ActivityOptions;
+import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Task;
 import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowFailure;
+import dev.inlay.workflow.internal.BeanLab.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -184,6 +187,42 @@ class WorkflowOutageTests {
 
         assertThatThrownBy(() -> beans.result("w")).hasRootCauseInstanceOf(WorkflowCancellation.class);
         assertThat(beans.calls).hasSize(attempts);
+    }
+
+    @Test
+    void aRerunFromAnOverwrittenAttemptHasAllAttemptsAndItsWholeTimeout() {
+        beans.deploy(run -> ""
+                + run.flow
+                        .all(IntStream.range(0, 3)
+                                .mapToObj(each -> run.flow.async(() -> {
+                                    run.flow.uuid();
+                                    return run.shop.echo(LARGE);
+                                }))
+                                .toList())
+                        .size());
+        beans.failing.add(LARGE);
+        lab.result(beans.client()
+                .start(
+                        Script.class,
+                        StartOptions.withId("w").timeout(Duration.ofMinutes(5)),
+                        script -> script.run("")));
+        lab.pass(Duration.ofMinutes(10));
+        int first = history().stream()
+                .filter(HistoryEvent::hasInlayRetry)
+                .findFirst()
+                .orElseThrow()
+                .getEventId();
+
+        lab.result(lab.client()
+                .rerun(RerunWorkflowFromEventRequest.newBuilder()
+                        .setSourceInstanceID("w")
+                        .setNewInstanceID("again")
+                        .setEventID(first)
+                        .build()));
+        lab.pass(Duration.ofMillis(500));
+        beans.failing.clear();
+
+        assertThat(beans.result("again")).isEqualTo("3");
     }
 
     @Test

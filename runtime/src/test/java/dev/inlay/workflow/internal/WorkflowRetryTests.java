@@ -62,7 +62,7 @@ class WorkflowRetryTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRetryRepeatsOnlyTheFailedStepUnderANewKeyAndKeepsItsUuidsAndSignals(boolean writesDaprReminders) {
+    void aRetryRepeatsOnlyTheFailedStepAndKeepsItsKeyUuidsAndSignals(boolean writesDaprReminders) {
         lab.settings = Lab.settings(writesDaprReminders);
         start(run -> {
             String payment = run.flow.uuid().toString();
@@ -82,7 +82,7 @@ class WorkflowRetryTests {
 
         assertThat(beans.result("w")).isEqualTo("ship" + payment + " before after");
         assertThat(beans.calls).containsExactly("ship");
-        assertThat(callIds()).hasSize(2).contains(failed.get(0)).doesNotContain(failed.get(1));
+        assertThat(callIds()).hasSize(2).isEqualTo(failed);
     }
 
     @Test
@@ -255,7 +255,7 @@ class WorkflowRetryTests {
         lab.result(Mono.when(beans.client().retry("w"), beans.client().retry("w")));
 
         awaitFailure();
-        assertThat(beans.calls).containsExactly("ship");
+        assertThat(beans.calls).as("the attempts of one retry").containsExactly("ship", "ship", "ship");
     }
 
     @Workflow(value = "Script", queue = "one")

@@ -162,8 +162,32 @@ final class WorkflowHistory {
     }
 
     private void addAttempt(JsonNode content, JsonNode event, Instant time) {
-        String name = content.path("name").asText();
-        String executionId = content.path("taskExecutionId").asText();
+        WorkflowStep step = activity(
+                content.path("name").asText(), content.path("taskExecutionId").asText(), content, event);
+        Part attempt = step.begin(time, Status.RUNNING, false);
+        attempt.number =
+                Math.max(attempt.number, event.at("/inlayRetry/attempts").asInt());
+        open(step, event, attempt);
+    }
+
+    /** A back-off that has overwritten its attempt has the failure of that. */
+    private void addOverwrittenAttempt(JsonNode timer, JsonNode event, Instant time) {
+        JsonNode retry = event.path("inlayRetry");
+        WorkflowStep step = activity(
+                retry.path("activity").asText(),
+                timer.at("/activityRetry/taskExecutionId").asText(),
+                timer,
+                event);
+        if (step.parts.isEmpty() || step.last().number < retry.path("attempts").asInt()) {
+            Part attempt = step.begin(time, Status.RUNNING, false);
+            attempt.number = retry.path("attempts").asInt();
+            boolean hasFailed = retry.has("errorType");
+            attempt.finish(
+                    hasFailed ? Status.FAILED : Status.CANCELED, time, hasFailed ? WorkflowFailure.read(retry) : null);
+        }
+    }
+
+    private WorkflowStep activity(String name, String executionId, JsonNode content, JsonNode event) {
         WorkflowStep step = activities.get(executionId);
         if (step == null || !step.name.equals(name)) {
             step = addTask(Kind.ACTIVITY, name, content, event);
@@ -171,7 +195,7 @@ final class WorkflowHistory {
                 activities.put(executionId, step);
             }
         }
-        open(step, event, step.begin(time, Status.RUNNING, false));
+        return step;
     }
 
     private void resolve(JsonNode content, Instant time, @Nullable WorkflowFailure failure) {
@@ -187,6 +211,9 @@ final class WorkflowHistory {
         if (previous != null && content.path("name").asText().equals(TIMEOUT)) {
             timeouts.put(id, previous.part());
             return;
+        }
+        if (event.has("inlayRetry")) {
+            addOverwrittenAttempt(content, event, time);
         }
         WorkflowStep retried =
                 activities.get(content.at("/activityRetry/taskExecutionId").asText());

@@ -45,6 +45,9 @@ final class WorkflowStep {
         final boolean isBackoff;
         Status status;
 
+        /** Of an attempt. There are gaps where attempts have been overwritten. */
+        int number;
+
         @Nullable Instant end;
 
         /** When a timer is to fire. */
@@ -94,6 +97,7 @@ final class WorkflowStep {
 
     Part begin(Instant start, Status status, boolean isBackoff) {
         Part part = new Part(start, status, isBackoff);
+        part.number = (parts.isEmpty() ? 0 : last().number) + (isBackoff ? 0 : 1);
         parts.add(part);
         return part;
     }

@@ -77,7 +77,7 @@ record WorkflowTimeline(Instant from, Instant until) {
                 Excerpts.ofPayload(step.input),
                 Excerpts.ofPayload(step.result),
                 attempts.get(attempts.size() - 1).failure,
-                attempts.size(),
+                step.last().number,
                 step.parts.size() > 1 ? latest(attemptsOf(step), MAX_ATTEMPTS) : List.of(),
                 latest(step.parts, 4 * MAX_ATTEMPTS).stream().map(this::bar).toList());
     }
@@ -91,7 +91,7 @@ record WorkflowTimeline(Instant from, Instant until) {
                 Instant due = next.due;
                 WorkflowFailure failure = part.failure;
                 attempts.add(new Attempt(
-                        attempts.size() + 1,
+                        part.number,
                         part.status,
                         part.start,
                         millis(part.start, endOf(part)),

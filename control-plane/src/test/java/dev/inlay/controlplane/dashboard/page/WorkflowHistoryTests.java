@@ -46,6 +46,20 @@ class WorkflowHistoryTests {
     }
 
     @Test
+    void overwrittenAttemptsAreCounted() throws JsonProcessingException {
+        List<Row> rows = rows("""
+            40 'eventId':8,'taskScheduled':{'name':'charge','taskExecutionId':'a'},'inlayRetry':{'attempts':5}
+            50 'eventId':9,'timerCreated':{'fireAt':'1970-01-01T00:02:00Z','activityRetry':{'taskExecutionId':'b'}},\
+            'inlayRetry':{'attempts':7,'activity':'mail','errorType':'Down','errorMessage':'busy'}
+            """);
+
+        assertThat(rows)
+                .extracting(row -> row.name() + " " + row.attemptCount())
+                .containsExactly("charge 5", "mail 7");
+        assertThat(rows.get(1).failure().message()).isEqualTo("busy");
+    }
+
+    @Test
     void theAttemptsOfAnActivityAndTheirBackoffAreOneStep() throws JsonProcessingException {
         List<Row> rows = rows("""
             0 'taskScheduled':{'name':'charge','input':'7','taskExecutionId':'a'}

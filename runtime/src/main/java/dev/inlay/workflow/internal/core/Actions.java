@@ -141,6 +141,7 @@ final class Actions {
             start.getInlayNotesBuilder()
                     .addAllReplies(notes.getRepliesList())
                     .setTicket(notes.getTicket())
+                    .setTimeoutMillis(run.start().getInlayNotes().getTimeoutMillis())
                     .setDeadlineMillis(notes.getDeadlineMillis())
                     .addAllPermits(notes.getPermitsList());
         }

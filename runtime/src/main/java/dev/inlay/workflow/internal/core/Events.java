@@ -11,6 +11,7 @@ import dev.inlay.protocol.internal.workflow.TaskFailedEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.TimerFiredEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,20 @@ public final class Events {
 
     public static String executionId(WorkflowInstance instance) {
         return instance.getExecutionId().getValue();
+    }
+
+    /** Lets the whole duration of a timer begin again. */
+    static void restartTimer(HistoryEvent.Builder timer, Instant now) {
+        Instant due = now.plus(Duration.between(
+                instant(timer.getTimestamp()), instant(timer.getTimerCreated().getFireAt())));
+        if (isInRange(due)) {
+            timer.getTimerCreatedBuilder().setFireAt(timestamp(due));
+        }
+    }
+
+    /** The id of the first task that has stood where this one does. */
+    public static int placeOf(HistoryEvent task) {
+        return task.hasInlayRetry() ? task.getInlayRetry().getPlace() : task.getEventId();
     }
 
     /** The result of a timer. */

@@ -137,8 +137,11 @@ public final class History {
 
     /** Whether the event is a cancellation or the workflow's timeout. */
     boolean isCancelledBy(HistoryEvent event) {
-        HistoryEvent timer = event.hasTimerFired() ? tasks.get(event.getTimerFired().getTimerId()) : null;
-        return timer == null ? Events.isCancellation(event) : timer.getTimerCreated().getName().equals(Events.DEADLINE);
+        HistoryEvent timer =
+                event.hasTimerFired() ? tasks.get(event.getTimerFired().getTimerId()) : null;
+        return timer == null
+                ? Events.isCancellation(event)
+                : timer.getTimerCreated().getName().equals(Events.DEADLINE);
     }
 
     /** 0 if the workflow is not cancelled. */

@@ -90,6 +90,7 @@ final class RaisedEvents {
         digest.update(raised.getEventRaised().getNameBytes().asReadOnlyByteBuffer());
         digest.update((byte) (raised.hasExecutionResumed() ? 1 : 0));
         digest.update(raised.getEventRaised().getInput().getValueBytes().asReadOnlyByteBuffer());
+        digest.update(raised.getEventRaised().getInlayCall().getCallIdBytes().asReadOnlyByteBuffer());
         return ByteBuffer.wrap(digest.digest()).getLong();
     }
 }

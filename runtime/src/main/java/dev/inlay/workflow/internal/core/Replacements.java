@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.core;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.RetryState;
 import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,6 +49,14 @@ record Replacements(List<HistoryEvent> appended, Map<Integer, HistoryEvent> repl
             replaced.put(history.size() - 1, rest.get(1));
         }
         return new Replacements(List.of(), replaced);
+    }
+
+    /** Makes an attempt the first one of its call again, in the place that it has. */
+    static HistoryEvent.Builder restartAttempts(HistoryEvent.Builder attempt) {
+        attempt.getTaskScheduledBuilder().clearInlayRetries();
+        return attempt.setInlayRetry(RetryState.newBuilder()
+                .setPlace(Events.placeOf(attempt.build()))
+                .setAttempts(1));
     }
 
     private static boolean hasDecision(WorkflowStartedEvent opening) {

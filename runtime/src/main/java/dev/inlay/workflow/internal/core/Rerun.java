@@ -36,6 +36,8 @@ public final class Rerun {
         } else if (run.start().hasParentInstance()) {
             throw invalid("'" + source.id() + "': cannot rerun from child-workflows");
         }
+        HistoryEvent chosen = source.history().task(request.getEventID());
+        int place = chosen == null ? request.getEventID() : Events.placeOf(chosen);
         BackendWorkflowState.Builder fork = BackendWorkflowState.newBuilder().setGeneration(1);
         Map<Integer, HistoryEvent> open = new LinkedHashMap<>();
         for (HistoryEvent event : source.history().events()) {
@@ -53,7 +55,7 @@ public final class Rerun {
             if (Events.isTask(event)) {
                 open.put(event.getEventId(), event);
             } else {
-                fork.addHistory(withUuidsBefore(request.getEventID(), event));
+                fork.addHistory(withUuidsBefore(place, event));
             }
         }
         throw new WorkflowException(
@@ -111,6 +113,9 @@ public final class Rerun {
         } else if (event.hasTaskScheduled()) {
             TaskScheduledEvent.Builder activity = task.getTaskScheduledBuilder().setRerunParentInstanceInfo(origin);
             overwrite(request, activity::clearInput, activity::setInput);
+            if (event.hasInlayRetry()) {
+                Replacements.restartAttempts(task);
+            }
         } else {
             ChildWorkflowInstanceCreatedEvent.Builder child =
                     task.getChildWorkflowInstanceCreatedBuilder().setRerunParentInstanceInfo(origin);
@@ -142,11 +147,17 @@ public final class Rerun {
                 || Instance.startAmong(fork.getHistoryList()) == null) {
             throw invalid("a rerun needs a history with a start, and tasks to begin");
         }
-        Stream<HistoryEvent> tasks = fork.getInboxList().stream()
-                .map(task ->
-                        task.toBuilder().setTimestamp(Events.timestamp(now)).build());
+        Stream<HistoryEvent> tasks = fork.getInboxList().stream().map(task -> begunAt(now, task));
         return new Commit(
                 1, Stream.concat(fork.getHistoryList().stream(), tasks).toList(), List.of(), null, null);
+    }
+
+    private static HistoryEvent begunAt(Instant now, HistoryEvent task) {
+        HistoryEvent.Builder begun = task.toBuilder();
+        if (task.getTimerCreated().getName().equals(Events.DEADLINE)) {
+            Events.restartTimer(begun, now);
+        }
+        return begun.setTimestamp(Events.timestamp(now)).build();
     }
 
     /** The run that a {@link #commit} begins. */

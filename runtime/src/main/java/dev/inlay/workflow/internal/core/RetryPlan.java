@@ -6,7 +6,6 @@ import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.StepNotes;
 import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +37,8 @@ public final class RetryPlan {
 
     /** Stalls version 1 of the executor, which would derive other UUIDs from the new execution id. */
     private static final String NEEDS_EXECUTOR = "needs_executor_2";
+
+    private static final Pattern CALL_OF_CLASS = Pattern.compile("[0-9a-f-]{36}:\\d+");
 
     private final Instance failed;
     private final Run run;
@@ -190,11 +192,16 @@ public final class RetryPlan {
     private List<HistoryEvent> resumedHistory(History before, Instant now) {
         Set<Integer> repeated = new HashSet<>();
         Map<String, String> newCallIds = new HashMap<>();
+        Map<Integer, Integer> newTaskIds = new HashMap<>();
         for (HistoryEvent event : discarded) {
             HistoryEvent task = failedWork(failed.history(), event);
             if (task != null && !before.stops().containsKey(task.getEventId())) {
                 repeated.add(task.getEventId());
-                newCallIds.put(task.getTaskScheduled().getTaskExecutionId(), newCallId(task));
+                if (canBeOverwritten(task, before)) {
+                    newTaskIds.put(task.getEventId(), failed.history().nextId() + newTaskIds.size());
+                } else {
+                    newCallIds.put(task.getTaskScheduled().getTaskExecutionId(), newCallId(task));
+                }
             }
         }
         newCallIds.remove("");
@@ -216,6 +223,10 @@ public final class RetryPlan {
                 copy.getWorkflowStartedBuilder().getInlayNotesBuilder().addValues(NEEDS_EXECUTOR);
             } else if (Events.isTask(event) && repeated.contains(event.getEventId())) {
                 beginAgain(copy, now);
+                Integer newId = newTaskIds.get(event.getEventId());
+                if (newId != null) {
+                    Replacements.restartAttempts(copy).setEventId(newId);
+                }
             }
             replaceCallId(copy, newCallIds);
             events.add(copy.build());
@@ -226,6 +237,22 @@ public final class RetryPlan {
         return events;
     }
 
+    /**
+     * A failed attempt may have had its effect, so its call should keep its idempotency key. But its task id can never commit again, and only the
+     * executor of workflow classes can replay an attempt with another one.
+     */
+    private static boolean canBeOverwritten(HistoryEvent task, History before) {
+        HistoryEvent next = before.task(task.getEventId() + 1);
+        boolean hasTimeout = task.getRouter().hasTargetAppID()
+                && next != null
+                && next.getTimerCreated().hasName();
+        return CALL_OF_CLASS
+                        .matcher(task.getTaskScheduled().getTaskExecutionId())
+                        .matches()
+                && !hasTimeout
+                && !before.stops().containsKey(task.getEventId());
+    }
+
     /** The idempotency key follows from it. The executor's ids end with a colon and the id of the first attempt. */
     private String newCallId(HistoryEvent task) {
         String old = task.getTaskScheduled().getTaskExecutionId();
@@ -234,12 +261,7 @@ public final class RetryPlan {
 
     private void beginAgain(HistoryEvent.Builder task, Instant now) {
         if (task.hasTimerCreated()) {
-            Duration limit = Duration.between(
-                    Events.instant(task.getTimestamp()),
-                    Events.instant(task.getTimerCreated().getFireAt()));
-            if (Events.isInRange(now.plus(limit))) {
-                task.getTimerCreatedBuilder().setFireAt(Events.timestamp(now.plus(limit)));
-            }
+            Events.restartTimer(task, now);
         } else if (task.getChildWorkflowInstanceCreated()
                 .getInstanceId()
                 .equals(ChildIds.of(failed.id(), failed.generation(), task.getEventId()))) {

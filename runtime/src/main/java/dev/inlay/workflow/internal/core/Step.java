@@ -107,7 +107,11 @@ public final class Step {
         taken = taken.subList(0, Math.min(firstEarlyResult(pending), fitting(taken)));
         List<HistoryEvent> events = usable(taken);
         if (!events.isEmpty()) {
-            begin(run, events, takesAll ? 0 : Math.max(0, taken.size() - instance.inbox().size()), now);
+            begin(
+                    run,
+                    events,
+                    takesAll ? 0 : Math.max(0, taken.size() - instance.inbox().size()),
+                    now);
         }
     }
 

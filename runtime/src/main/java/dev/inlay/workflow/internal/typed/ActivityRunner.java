@@ -110,7 +110,7 @@ final class ActivityRunner {
                 new AttemptCode(activity, stops, time),
                 () -> isClosed,
                 progress,
-values,
+                values,
                 time);
         Mono<String> ended = Mono.defer(() -> attempt(activity, target, attempt))
                 .onErrorResume(failure -> attempt.running().awaitEnd().then(Mono.error(failure)));

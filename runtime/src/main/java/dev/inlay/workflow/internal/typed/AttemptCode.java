@@ -110,7 +110,8 @@ final class AttemptCode {
 
     /** A cancelled future would seem to have ended while its work goes on. */
     Mono<?> resultOf(CompletionStage<?> stage) {
-        return untilInterrupted(Mono.fromCompletionStage(policy.timeout().isZero() ? stage : stage.thenApply(value -> value)));
+        return untilInterrupted(
+                Mono.fromCompletionStage(policy.timeout().isZero() ? stage : stage.thenApply(value -> value)));
     }
 
     /** Nobody takes the result any more. */

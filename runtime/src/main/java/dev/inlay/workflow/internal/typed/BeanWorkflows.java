@@ -61,6 +61,7 @@ public final class BeanWorkflows {
             StopPolicy stops) {
         List<ActivityBean> all = new ArrayList<>(beans);
         all.add(ChildCancellation.bean(block, client(null)));
+        all.add(new ActivityBean(MessageActivities.class, new MessageActivities(block), method -> null));
         all.add(QueueActivities.bean(block));
         ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog.codec());
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);

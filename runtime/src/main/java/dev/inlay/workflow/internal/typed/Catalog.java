@@ -27,6 +27,7 @@ final class Catalog {
     private final Proxies proxies;
     private final Values codec;
     private final Executor threads;
+    private final Recorder recorder = new Recorder(this, Integer.MAX_VALUE);
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> activityProxies = new ConcurrentHashMap<>();
@@ -189,6 +190,11 @@ final class Catalog {
     /** The functions and handlers that have needed a thread of their own. */
     Set<Object> waitingCode() {
         return waitingCode;
+    }
+
+    /** For the calls that workflows make. Their sizes are checked when they are sent, since a replay must not depend on a setting. */
+    Recorder recorder() {
+        return recorder;
     }
 
     Proxies proxies() {

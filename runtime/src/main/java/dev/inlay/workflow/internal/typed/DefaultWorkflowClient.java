@@ -1,9 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
-import com.google.protobuf.StringValue;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.message.RandomIds;
-import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStalledEvent;
@@ -32,7 +30,6 @@ import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.Workflows;
-import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Restart;
@@ -44,7 +41,6 @@ import dev.inlay.workflow.internal.search.WorkflowSearch;
 import java.lang.annotation.Annotation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -97,27 +93,17 @@ final class DefaultWorkflowClient implements WorkflowClient {
         });
     }
 
-    private <W> Recorder.Call record(Class<W> type, Class<? extends Annotation> kind, Consumer<W> function) {
-        Recorder.Call call = recorder.record(type, kind, function);
-        String appId = call.type().appId();
-        if (!appId.isEmpty() && !appId.equals(block.context().app().appId())) {
-            throw new IllegalArgumentException("the workflow '" + call.type().name() + "' is in the application '"
-                    + appId + "' (expected: one of this application; a workflow can start it as a child)");
-        }
-        return call;
-    }
-
     @Override
     public <W> Mono<String> start(Class<W> type, StartOptions options, Consumer<W> run) {
         return Mono.defer(() -> {
             String id = idOf(options);
             return call(
                     id,
-                    workflows -> withStart(
+                    workflows -> CallEvents.start(
                             workflows,
                             id,
                             options,
-                            record(type, Run.class, run),
+                            recorder.record(type, Run.class, run),
                             start -> deliveries.start(
                                     id,
                                     start,
@@ -131,10 +117,10 @@ final class DefaultWorkflowClient implements WorkflowClient {
         return Mono.defer(() -> {
             String id = idOf(options);
             return call(id, workflows -> {
-                Recorder.Call first = record(type, Run.class, run);
-                EventRaisedEvent event = event(record(type, Signal.class, signal), "");
+                Recorder.Call first = recorder.record(type, Run.class, run);
+                EventRaisedEvent event = CallEvents.event(recorder.record(type, Signal.class, signal), "");
                 Mono<Void> check = options.replacesEnded() ? Mono.empty() : checkHasNotEnded(workflows, id);
-                return withStart(
+                return CallEvents.start(
                         workflows,
                         id,
                         options,
@@ -148,42 +134,6 @@ final class DefaultWorkflowClient implements WorkflowClient {
         return options.id().isEmpty() ? RandomIds.uuid() : options.id();
     }
 
-    /** @param sender gets the event that starts the workflow */
-    private static Mono<String> withStart(
-            Workflows workflows,
-            String id,
-            StartOptions options,
-            Recorder.Call run,
-            Function<HistoryEvent, Mono<Void>> sender) {
-        return workflows.start(request(id, options, run), event -> {
-            HistoryEvent.Builder start = event.toBuilder();
-            start.getExecutionStartedBuilder().setInlayNeedsNewId(!options.replacesEnded());
-            Duration timeout = options.timeout();
-            if (timeout != null) {
-                start.getExecutionStartedBuilder().getInlayNotesBuilder().setTimeoutMillis(timeout.toMillis());
-            }
-            return sender.apply(start.build());
-        });
-    }
-
-    private static CreateInstanceRequest request(String id, StartOptions options, Recorder.Call call) {
-        Instant startTime = options.startTime();
-        String problem = startTime != null && !Events.isInRange(startTime)
-                ? "the start time is out of range (expected: the years 1 to 9999)"
-                : Flow.problemOf(options.tags());
-        if (problem != null) {
-            throw Refusal.INVALID.exception(problem + ": ", null);
-        }
-        CreateInstanceRequest.Builder request = CreateInstanceRequest.newBuilder()
-                .setInstanceId(id)
-                .setName(call.type().name())
-                .putAllTags(options.tags());
-        if (!call.input().isEmpty()) {
-            request.setInput(StringValue.of(call.input()));
-        }
-        return (startTime == null ? request : request.setScheduledStartTimestamp(Events.timestamp(startTime))).build();
-    }
-
     private static Mono<Void> checkIsFree(Workflows workflows, StartOptions options) {
         return workflows
                 .status(options.id())
@@ -195,22 +145,12 @@ final class DefaultWorkflowClient implements WorkflowClient {
         return workflows.status(id).filter(Workflows::hasEnded).flatMap(ended -> Mono.error(Refusal.ENDED.exception()));
     }
 
-    private static EventRaisedEvent event(Recorder.Call call, String updateId) {
-        EventRaisedEvent.Builder event =
-                EventRaisedEvent.newBuilder().setName(call.handler().name());
-        event.getInlayCallBuilder()
-                .setWorkflow(call.type().name())
-                .setVersion(call.type().version())
-                .setUpdateId(updateId);
-        return (call.input().isEmpty() ? event : event.setInput(StringValue.of(call.input()))).build();
-    }
-
     @Override
     public <W> Mono<Void> signal(Class<W> type, String id, Consumer<W> signal) {
         return call(
                 id,
-                workflows ->
-                        deliveries.signal(id, workflows.raised(id, event(record(type, Signal.class, signal), ""))));
+                workflows -> deliveries.signal(
+                        id, workflows.raised(id, CallEvents.event(recorder.record(type, Signal.class, signal), ""))));
     }
 
     @Override
@@ -237,11 +177,11 @@ final class DefaultWorkflowClient implements WorkflowClient {
             Class<W> type, StartOptions options, Consumer<W> run, String updateId, Function<W, @Nullable R> update) {
         return Mono.defer(() -> {
             String id = idOf(options);
-            return sendUpdate(type, id, updateId, update, (workflows, event) -> withStart(
+            return sendUpdate(type, id, updateId, update, (workflows, event) -> CallEvents.start(
                             workflows,
                             id,
                             options,
-                            record(type, Run.class, run),
+                            recorder.record(type, Run.class, run),
                             start -> deliveries.sendAtOnce(id, WithStart.pack(event, start)))
                     .then());
         });
@@ -260,7 +200,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
             }
             Recorder.Call call = recordWithResult(type, Update.class, update);
             Mono<UpdateReply> reply = existing(workflows, id).mapNotNull(instance -> replyIn(instance, updateId));
-            return sender.apply(workflows, workflows.raised(id, event(call, updateId)))
+            return sender.apply(workflows, workflows.raised(id, CallEvents.event(call, updateId)))
                     .onErrorComplete(error -> Refusal.of(error) == Refusal.ENDED)
                     .then(deliveries.poll(reply, Workflows.MAX_WAIT))
                     .switchIfEmpty(Mono.error(() -> Refusal.RETRY.exception(
@@ -276,7 +216,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
     @SuppressWarnings("ReturnValueIgnored") // It follows from a placeholder.
     private <W> Recorder.Call recordWithResult(
             Class<W> type, Class<? extends Annotation> kind, Function<W, ?> function) {
-        return record(type, kind, function::apply);
+        return recorder.record(type, kind, function::apply);
     }
 
     private static String resultOf(UpdateReply reply) {

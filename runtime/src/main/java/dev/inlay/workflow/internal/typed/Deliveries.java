@@ -137,7 +137,7 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
         return Refusal.of(error) == Refusal.NOT_FOUND || Refusal.of(error) == Refusal.ENDED;
     }
 
-    private static boolean isFinal(Throwable error) {
+    static boolean isFinal(Throwable error) {
         Refusal refusal = Refusal.of(error);
         return refusal == Refusal.EXISTS
                 || refusal == Refusal.NOT_FOUND

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -164,11 +165,7 @@ final class Flow implements WorkflowContext {
             branch.tailCalls.add(new Branch.TailCall(call, signature, reader, use, placeholder));
             return placeholder;
         }
-        branches.waitFor(call.outcome());
-        if (call.outcome().hasFailed()) {
-            cancellation.throwIfInterrupted(isProtected, call.outcome());
-        }
-        return signature.wrap(reader.apply(call.outcome().json()));
+        return signature.wrap(reader.apply(parts.resultOf(call)));
     }
 
     @Override
@@ -359,7 +356,7 @@ final class Flow implements WorkflowContext {
             WorkflowClass.Handler handler = child.handler(method);
             if (handler == null || !handler.signature().equals(child.run())) {
                 throw misuse("calls " + method.getName()
-                        + " of a child (expected: its @Run method; an activity can send signals)");
+                        + " of a child (expected: its @Run method; WorkflowContext.signal sends signals)");
             }
             return call(
                     "the child workflow '" + child.name() + "'",
@@ -368,6 +365,20 @@ final class Flow implements WorkflowContext {
                     arguments,
                     input -> tasks.child(child, id, input));
         });
+    }
+
+    @Override
+    public <W> void signal(Class<W> receiver, String id, Consumer<W> signal) {
+        beforeChange();
+        new OtherWorkflows(parts, catalog, codec).signal(receiver, id, signal);
+    }
+
+    @Override
+    public <W> String start(Class<W> detached, StartOptions options, Consumer<W> runMethod) {
+        beforeChange();
+        String id = options.id().isEmpty() ? uuid().toString() : options.id();
+        new OtherWorkflows(parts, catalog, codec).start(detached, id, options, runMethod);
+        return id;
     }
 
     @Override

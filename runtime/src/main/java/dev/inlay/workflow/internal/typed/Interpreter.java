@@ -84,10 +84,11 @@ final class Interpreter implements AutoCloseable {
         this.cancellation = new Cancellation(run, journal, dispatcher, branches, version);
         this.runEnd = new RunEnd(run, journal, branches, cancellation, version);
         RunParts parts = new RunParts(type, abort, journal, version, dispatcher, branches, tasks, cancellation, runEnd);
-        this.messages = new Messages(
-                run, parts, codec, recording, added.corrections().rejected());
+        this.messages =
+                new Messages(run, parts, codec, recording, added.corrections().rejected());
         this.flow = new Flow(run, catalog, parts);
-        this.queue = new QueueEntry(run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
+        this.queue = new QueueEntry(
+                run, type.queue(), catalog.queueOf(type), parts, catalog.codec().plain());
         this.deadline = new Deadline(run, parts);
         beginStep(added);
     }
@@ -144,11 +145,12 @@ final class Interpreter implements AutoCloseable {
             HistoryEvent start = dispatcher.nextEvent();
             deadline.begin();
             queue.enter();
+            lastSignals.beforeRunMethod(branches);
             return invoke(start.getExecutionStarted().getInput().getValue());
         } catch (WorkflowFailure failure) {
             journal.events().putBack(forNextRun);
             flow.fail();
-            if (!cancellation.isCancelled()) {
+            if (!cancellation.isCancelled() && lastSignals.hasWaited()) {
                 lastSignals.retakeStepIfNeeded();
             }
             return CompleteWorkflowAction.newBuilder()

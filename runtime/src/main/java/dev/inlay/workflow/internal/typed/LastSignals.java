@@ -4,6 +4,7 @@ import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Events;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -13,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * workflow.
  */
 final class LastSignals {
+
+    /** Stands for the start among the ids of postponed results. */
+    private static final int START = -1;
 
     private final Journal journal;
     private final EventFeed events;
@@ -41,17 +45,37 @@ final class LastSignals {
     boolean postpones(HistoryEvent event) {
         Integer task = Events.resolvedTask(event);
         lastResult = task;
-        if (task == null
-                || !(toPostpone.contains(task) || recording.postponedResults.containsKey(task))
-                || !postponed.add(task)) {
+        if (task == null || !isToPostpone(task)) {
             return false;
         }
         int count = events.postpone(event, recording.postponedResults.getOrDefault(task, Integer.MAX_VALUE));
+        record(task, count);
+        return true;
+    }
+
+    /** A {@code @Run} method that would return without ever waiting gets its signals before it begins. */
+    void beforeRunMethod(Branches branches) {
+        if (isToPostpone(START)) {
+            record(START, 0);
+            awaitSignals(branches);
+        }
+        lastResult = START;
+    }
+
+    /** A method that fails before that, as for an invalid argument, has not set the fields that signal methods need. */
+    boolean hasWaited() {
+        return !Objects.equals(lastResult, START);
+    }
+
+    private boolean isToPostpone(int task) {
+        return (toPostpone.contains(task) || recording.postponedResults.containsKey(task)) && postponed.add(task);
+    }
+
+    private void record(int task, int count) {
         if (!journal.isReplaying()) {
             version.requireCurrent();
             journal.notes().putPostponedResults(task, count);
         }
-        return true;
     }
 
     /**
@@ -76,8 +100,12 @@ final class LastSignals {
             return false;
         }
         version.requireCurrent();
-        branches.waitUntil(() -> events.raisedInStep().noneMatch(LastSignals::isSignal));
+        awaitSignals(branches);
         return true;
+    }
+
+    private void awaitSignals(Branches branches) {
+        branches.waitUntil(() -> events.raisedInStep().noneMatch(LastSignals::isSignal));
     }
 
     /** The run ends, and has no successor. */

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import com.google.protobuf.StringValue;
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.internal.core.Refusal;
@@ -87,6 +88,15 @@ final class Recorder {
      * @throws CodecException if the arguments cannot be written, or the workflow could not read them
      */
     <W> Call record(Class<W> type, Class<? extends Annotation> kind, Consumer<W> function) {
+        return record(type, kind, function, catalog.codec());
+    }
+
+    <W> Call record(Class<W> type, Class<? extends Annotation> kind, Consumer<W> function, JsonCodec writer) {
+        WorkflowClass described = catalog.describe(type);
+        if (!catalog.codec().isOwn(described.appId())) {
+            throw new IllegalArgumentException("the workflow '" + described.name() + "' is in the application '"
+                    + described.appId() + "' (expected: one of this application; a workflow can start it as a child)");
+        }
         boolean hasResult = kind == Query.class || kind == Update.class;
         List<Invocation> invocations = new ArrayList<>(1);
         try {
@@ -112,21 +122,21 @@ final class Recorder {
                             .toList() + " of " + type.getSimpleName()
                     + " (expected: one method with @" + kind.getSimpleName() + ")");
         }
-        String input = handler.signature()
-                .writeArguments(
-                        invocations.get(0).arguments(),
-                        catalog.codec().to(catalog.describe(type).appId()));
-        int size = StringValue.of(input).getSerializedSize();
+        String input = handler.signature().writeArguments(invocations.get(0).arguments(), writer);
+        checkSize(StringValue.of(input), maxBytes);
+        // Otherwise they would stall the workflow, where no caller sees it.
+        handler.signature().readArguments(input, catalog.codec());
+        return new Call(described, handler, input, invocations.get(0).stack());
+    }
+
+    static void checkSize(StringValue input, int maxBytes) {
+        int size = input.getSerializedSize();
         if (size > maxBytes) {
             throw Refusal.INVALID.exception(
                     "the arguments have " + size + " bytes (expected: at most " + maxBytes
                             + ", half of inlay.max-body-size): ",
                     null);
         }
-        // Otherwise they would stall the workflow, where no caller sees it.
-        handler.signature().readArguments(input, catalog.codec());
-        return new Call(
-                catalog.describe(type), handler, input, invocations.get(0).stack());
     }
 
     /**
@@ -148,9 +158,7 @@ final class Recorder {
                 throw new InvalidCall("the function calls " + called.name() + " after "
                         + call.handler().name() + ", which has been executed (expected: one call)");
             }
-            if (!signature
-                    .writeArguments(arguments, catalog.codec().to(call.type().appId()))
-                    .equals(call.input())) {
+            if (!signature.writeArguments(arguments, catalog.codec()).equals(call.input())) {
                 LoggerFactory.getLogger("dapr.runtime.wfengine")
                         .warn(
                                 "The function that calls {} has run a second time for its result, with other arguments, which are not sent (cure: compute them outside the function)",

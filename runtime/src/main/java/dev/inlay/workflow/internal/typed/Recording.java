@@ -64,7 +64,7 @@ final class Recording {
         boolean hasNoTasks = false;
         for (HistoryEvent event : withoutTermination(history)) {
             if (Events.isTask(event)) {
-                tasks.put(event.hasInlayRetry() ? event.getInlayRetry().getPlace() : event.getEventId(), event);
+                tasks.put(Events.placeOf(event), event);
                 lastReplacement = Math.max(lastReplacement, event.hasInlayRetry() ? event.getEventId() : -1);
                 isRerun = event.getTaskScheduled().hasRerunParentInstanceInfo()
                         || event.getTimerCreated().hasRerunParentInstanceInfo()

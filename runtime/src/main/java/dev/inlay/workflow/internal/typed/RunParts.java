@@ -12,6 +12,15 @@ record RunParts(
         Cancellation cancellation,
         RunEnd end) {
 
+    /** Waits for the call. Returns its JSON, or throws its failure, or the cancellation that has caused that. */
+    String resultOf(OpenCall call) {
+        branches.waitFor(call.outcome());
+        if (call.outcome().hasFailed()) {
+            cancellation.throwIfInterrupted(call.isProtected(), call.outcome());
+        }
+        return call.outcome().json();
+    }
+
     /** Stalls the run for an exception that its code has not expected. Returns what to throw. */
     Abort.Signal stall(Throwable cause) {
         abort.check();

@@ -1,9 +1,9 @@
 package dev.inlay.test.flows;
 
-import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.ActivityContext;
+import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
@@ -86,7 +86,8 @@ class Travel {
                 case "ask" -> desk.ask("free?");
                 case "undone" -> {
                     flow.onFailure(() -> desk.ask("undo"));
-                    yield flow.withOptions(desk, ActivityOptions.defaults().attempts(1)).resume();
+                    yield flow.withOptions(desk, ActivityOptions.defaults().attempts(1))
+                            .resume();
                 }
                 case "resume" -> desk.resume();
                 case "fly" -> flights.book("Oslo");

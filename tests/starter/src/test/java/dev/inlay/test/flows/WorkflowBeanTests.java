@@ -1,12 +1,10 @@
 package dev.inlay.test.flows;
 
-import java.time.Instant;
-import java.util.function.Consumer;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.mockito.Mockito.when;
 
 import dev.inlay.test.InlayTest;
@@ -27,10 +25,12 @@ import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -111,14 +111,19 @@ class WorkflowBeanTests {
     private List<String> startStubbornActivity(Duration delay) {
         List<String> events = new CopyOnWriteArrayList<>();
         Instant start = time.now();
-        Consumer<String> note = text -> events.add(text + " " + Duration.between(start, time.now()).toSeconds());
+        Consumer<String> note = text ->
+                events.add(text + " " + Duration.between(start, time.now()).toSeconds());
         Desk.code = question -> {
             if (question.isEmpty()) {
-                note.accept(catchThrowable(() -> time.sleep(Duration.ofHours(1))).getClass().getSimpleName());
+                note.accept(catchThrowable(() -> time.sleep(Duration.ofHours(1)))
+                        .getClass()
+                        .getSimpleName());
                 note.accept(catchThrowable(() -> {
-                    time.sleep(delay);
-                    ActivityContext.current().heartbeat(null);
-                }).getClass().getSimpleName());
+                            time.sleep(delay);
+                            ActivityContext.current().heartbeat(null);
+                        })
+                        .getClass()
+                        .getSimpleName());
                 throw new IllegalStateException("stopped");
             }
             note.accept(question);

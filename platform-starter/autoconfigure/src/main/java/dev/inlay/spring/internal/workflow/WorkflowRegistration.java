@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.workflow;
 
-import dev.inlay.workflow.internal.typed.StopPolicy;
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
 import dev.inlay.spring.InlayProperties;
@@ -16,6 +15,7 @@ import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.QueueSettings;
+import dev.inlay.workflow.internal.typed.StopPolicy;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -68,9 +68,15 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         Scheduler created = VirtualThreads.orPool(
                 THREAD_NAME, environment, size -> new ElasticScheduler(size, DetachedThreads.factory(THREAD_NAME)));
         threads = created;
-        InlayProperties.Workflows settings = beans.getBean(InlayProperties.class).workflows();
+        InlayProperties.Workflows settings =
+                beans.getBean(InlayProperties.class).workflows();
         worker = beans.getBean(BeanWorkflows.class)
-                .worker(workflows, declarations.stream().map(this::activities).toList(), queues(), created, new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()));
+                .worker(
+                        workflows,
+                        declarations.stream().map(this::activities).toList(),
+                        queues(),
+                        created,
+                        new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()));
     }
 
     private Map<String, QueueSettings> queues() {

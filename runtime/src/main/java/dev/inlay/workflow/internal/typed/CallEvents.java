@@ -1,0 +1,75 @@
+package dev.inlay.workflow.internal.typed;
+
+import com.google.protobuf.StringValue;
+import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
+import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.StartOptions;
+import dev.inlay.workflow.internal.Workflows;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+import reactor.core.publisher.Mono;
+
+/** Turns the recorded calls of a workflow's methods into the requests and events of the engine. */
+final class CallEvents {
+
+    private CallEvents() {}
+
+    /** @param sender gets the event that starts the workflow */
+    static Mono<String> start(
+            Workflows workflows,
+            String id,
+            StartOptions options,
+            Recorder.Call run,
+            Function<HistoryEvent, Mono<Void>> sender) {
+        return workflows.start(
+                request(id, options, run),
+                event -> sender.apply(withTimeout(event, timeoutMillis(options)).build()));
+    }
+
+    /** 0 for none. */
+    static long timeoutMillis(StartOptions options) {
+        Duration timeout = options.timeout();
+        return timeout == null ? 0 : timeout.toMillis();
+    }
+
+    static HistoryEvent.Builder withTimeout(HistoryEvent start, long millis) {
+        HistoryEvent.Builder limited = start.toBuilder();
+        if (millis > 0) {
+            limited.getExecutionStartedBuilder().getInlayNotesBuilder().setTimeoutMillis(millis);
+        }
+        return limited;
+    }
+
+    static CreateInstanceRequest request(String id, StartOptions options, Recorder.Call call) {
+        Instant startTime = options.startTime();
+        String problem = startTime != null && !Events.isInRange(startTime)
+                ? "the start time is out of range (expected: the years 1 to 9999)"
+                : Flow.problemOf(options.tags());
+        if (problem != null) {
+            throw Refusal.INVALID.exception(problem + ": ", null);
+        }
+        CreateInstanceRequest.Builder request = CreateInstanceRequest.newBuilder()
+                .setInstanceId(id)
+                .setEnforceUniqueInstanceId(!options.replacesEnded())
+                .setName(call.type().name())
+                .putAllTags(options.tags());
+        if (!call.input().isEmpty()) {
+            request.setInput(StringValue.of(call.input()));
+        }
+        return (startTime == null ? request : request.setScheduledStartTimestamp(Events.timestamp(startTime))).build();
+    }
+
+    static EventRaisedEvent event(Recorder.Call call, String updateId) {
+        EventRaisedEvent.Builder event =
+                EventRaisedEvent.newBuilder().setName(call.handler().name());
+        event.getInlayCallBuilder()
+                .setWorkflow(call.type().name())
+                .setVersion(call.type().version())
+                .setUpdateId(updateId);
+        return (call.input().isEmpty() ? event : event.setInput(StringValue.of(call.input()))).build();
+    }
+}

@@ -184,8 +184,12 @@ public final class Workflows {
 
     /** A workflow recognizes a repetition by its timestamp, so each event has its own. */
     private HistoryEvent.Builder newEvent() {
-        Instant now = time.now().plusNanos(ThreadLocalRandom.current().nextInt(1_000));
-        return Events.at(lastEvent.updateAndGet(last -> now.isAfter(last) ? now : last.plusNanos(1)));
+        return Events.at(lastEvent.updateAndGet(last -> {
+            Instant now = time.now().plusNanos(ThreadLocalRandom.current().nextInt(1_000));
+            // As between two tests in virtual time.
+            boolean wasSetBack = now.plusMillis(500).isBefore(last);
+            return now.isAfter(last) || wasSetBack ? now : last.plusNanos(1);
+        }));
     }
 
     /**

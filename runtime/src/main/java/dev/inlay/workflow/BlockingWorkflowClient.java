@@ -67,7 +67,8 @@ public interface BlockingWorkflowClient {
     /**
      * Sends a signal to a workflow, and starts the workflow first if it does not exist. With
      * {@link StartOptions#replaceEnded}, it also starts a new workflow in the place of one that has ended. The start
-     * and the signal are stored atomically. A new workflow gets the signal where its {@code @Run} method first waits.
+     * and the signal are stored atomically. A new workflow gets the signal where its {@code @Run} method first waits,
+     * or before that method if it would return without waiting.
      *
      * @param <W> the type of the workflow
      * @param type the {@link Workflow @Workflow} class or interface
@@ -270,6 +271,16 @@ public interface BlockingWorkflowClient {
     void resume(String id);
 
     /**
+     * Continues a failed workflow at the steps that have failed. It is {@link #retry(String, boolean)} without the
+     * permission to start over.
+     *
+     * @param id the id of the workflow
+     */
+    default void retry(String id) {
+        retry(id, false);
+    }
+
+    /**
      * Runs a failed workflow again under the same id, with the signals and updates that it has accepted.
      *
      * <p>If an activity or a child has failed and no other one has begun since, the workflow continues with further
@@ -277,10 +288,11 @@ public interface BlockingWorkflowClient {
      * new {@linkplain ActivityContext#idempotencyKey idempotency keys}.
      *
      * @param id the id of the workflow
+     * @param mayStartOver whether steps that have succeeded may run again
      * @throws WorkflowCallException with {@code NOT_FOUND} if no workflow has the id, and with {@code INVALID} if the
-     *     workflow has not failed or is a child
+     *     workflow has not failed, is a child, or would have to start over and may not
      */
-    default void retry(String id) {
+    default void retry(String id, boolean mayStartOver) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement retry");
     }
 

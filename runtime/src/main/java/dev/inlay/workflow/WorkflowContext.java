@@ -246,7 +246,8 @@ public interface WorkflowContext {
      * @param type its {@link Workflow @Workflow} class or interface
      * @param id its id
      * @param signal a function that calls one {@link Signal @Signal} method with its arguments
-     * @throws WorkflowFailure of the type {@link WorkflowCallException} if the workflow does not exist or has ended
+     * @throws WorkflowFailure of the type {@link WorkflowCallException} if the workflow does not exist or has ended. In
+     *     a compensation, that is only logged
      */
     default <W> void signal(Class<W> type, String id, Consumer<W> signal) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement signal");

@@ -65,10 +65,8 @@ final class WorkflowAdminCalls {
                 WorkflowAdminRequests.Purge purge = WorkflowAdminRequests.purge(body);
                 yield workflows.purge(id, purge.isRecursive(), purge.isForced()).map(WorkflowAdminResponses::purged);
             }
-            case WorkflowAdminEndpoints.RETRY -> {
-                WorkflowAdminRequests.checkHasNoFields(body);
-                yield workflows.retry(id).thenReturn(Responses.NO_CONTENT);
-            }
+            case WorkflowAdminEndpoints.RETRY ->
+                workflows.retry(id, WorkflowAdminRequests.mayStartOver(body)).thenReturn(Responses.NO_CONTENT);
             case WorkflowAdminEndpoints.RERUN ->
                 workflows.rerun(WorkflowAdminRequests.rerun(id, body)).map(WorkflowAdminResponses::started);
             default -> throw new IllegalArgumentException("no such route: " + route);

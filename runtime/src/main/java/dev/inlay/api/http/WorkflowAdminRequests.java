@@ -64,7 +64,7 @@ final class WorkflowAdminRequests {
 
     /** The event of {@code WorkflowClient.cancel}. As the call of a method, it is refused after the end, and waits during a stall. */
     static EventRaisedEvent cancel(byte[] body) {
-        checkHasNoFields(body);
+        read(body, Map.of());
         return EventRaisedEvent.newBuilder()
                 .setName("inlay.cancel")
                 .setInlayCall(MethodCall.getDefaultInstance())
@@ -97,8 +97,10 @@ final class WorkflowAdminRequests {
         return request.build();
     }
 
-    static void checkHasNoFields(byte[] body) {
-        read(body, Map.of());
+    static boolean mayStartOver(byte[] body) {
+        AtomicBoolean isAllowed = new AtomicBoolean();
+        read(body, Map.of("mayStartOver", flag(isAllowed::set)));
+        return isAllowed.get();
     }
 
     /** Rejects other fields: a misspelled one would silently change what happens to the workflow. */

@@ -58,7 +58,7 @@ public final class ValueComparison {
 
     @SuppressWarnings("ReferenceEquality") // Cycles are found by identity.
     private @Nullable String compare(@Nullable Object sent, @Nullable Object arrived) {
-        if (sent == arrived || (hasStableHash(sent) && Objects.equals(sent, arrived))) {
+        if (sent == arrived || isLazy(sent) || (hasStableHash(sent) && Objects.equals(sent, arrived))) {
             return null;
         } else if (arrived == null) {
             return " arrives as null";
@@ -78,6 +78,12 @@ public final class ValueComparison {
             visited.remove(sent);
         }
         return difference;
+    }
+
+    /** Reading a collection or a proxy of Hibernate could load it, and Jackson's module leaves out what is not loaded on purpose. */
+    private static boolean isLazy(@Nullable Object value) {
+        String name = value == null ? "" : value.getClass().getName();
+        return name.startsWith("org.hibernate.collection.") || name.contains("$HibernateProxy");
     }
 
     /** Jackson reads null as an empty optional, or as the node of a tree. */

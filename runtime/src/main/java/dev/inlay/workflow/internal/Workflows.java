@@ -262,8 +262,9 @@ public final class Workflows {
     }
 
     /** Runs a failed workflow again under its id: see {@link RetryPlan}. */
-    public Mono<Void> retry(String instanceId) {
-        return read(instanceId).flatMap(instance -> patiently(messenger.retry(new RetryPlan(instance).failedRun())));
+    public Mono<Void> retry(String instanceId, boolean mayStartOver) {
+        return read(instanceId)
+                .flatMap(instance -> patiently(messenger.retry(new RetryPlan(instance).failedRun(mayStartOver))));
     }
 
     /** Empty if there is no such workflow. Activates nothing, and needs no worker. */

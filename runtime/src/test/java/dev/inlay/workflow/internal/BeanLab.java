@@ -231,7 +231,8 @@ final class BeanLab implements AutoCloseable {
                         List.of(new ActivityBean(Shop.class, shop, method -> null)),
                         queues,
                         Schedulers.immediate(),
-                        stops);
+                        stops,
+                        null);
         return new OnOneThread(worker, instance.network, () -> Mono.delay(stepTime, lab.clock));
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ class WorkflowOutageTests {
     }
 
     @Test
+    @Tag("slow")
     void aThousandParallelActivitiesOutlastAnOutage() {
         String mail = "m".repeat(1_000);
         beans.deploy(run -> ""

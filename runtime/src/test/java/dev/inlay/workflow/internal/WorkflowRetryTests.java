@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.StartOptions;
+import dev.inlay.workflow.Task;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowStatus;
 import dev.inlay.workflow.internal.BeanLab.Script;
 import dev.inlay.workflow.internal.typed.QueueSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -47,7 +49,7 @@ class WorkflowRetryTests {
         awaitFailure();
         beans.failing.clear();
         beans.calls.clear();
-        lab.result(beans.client().retry("w"));
+        lab.result(beans.client().retry("w", true));
         lab.pass(Duration.ofSeconds(1));
     }
 
@@ -85,6 +87,32 @@ class WorkflowRetryTests {
         assertThat(callIds()).hasSize(2).isEqualTo(failed);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {5, 100})
+    void aRetryOfAFanOutRepeatsAllFailedCallsAndNoOther(int failures) {
+        beans.failing.add("late");
+        start(run -> {
+            List<Task<String>> tasks = new ArrayList<>();
+            tasks.add(run.flow.async(() -> run.shop.echo("pay")));
+            tasks.add(run.flow.async(() -> run.shop.insist("late")));
+            for (int i = 0; i < failures; i++) {
+                tasks.add(run.flow.async(() -> run.shop.echo("ship")));
+            }
+            return run.flow.all(tasks).size() + run.next();
+        });
+        lab.pass(Duration.ofSeconds(20));
+        beans.failing.remove("late");
+        awaitFailure();
+        lab.result(beans.client().retry("w"));
+
+        repairAndRetry();
+        lab.pass(Duration.ofMinutes(2));
+        beans.signal("w", " calls");
+
+        assertThat(beans.result("w")).isEqualTo((failures + 2) + " calls");
+        assertThat(beans.calls).hasSize(failures).containsOnly("ship");
+    }
+
     @Test
     void aCompensatedWorkflowStartsOverWithNewKeysAndItsAcceptedMessages() {
         start(run -> {
@@ -97,6 +125,7 @@ class WorkflowRetryTests {
         beans.update("w", "2", "update ");
         awaitFailure();
         List<String> failed = callIds();
+        assertThatThrownBy(() -> lab.result(beans.client().retry("w"))).hasMessageContaining("would start over");
 
         repairAndRetry();
 

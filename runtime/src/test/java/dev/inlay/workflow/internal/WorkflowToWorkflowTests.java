@@ -55,7 +55,7 @@ class WorkflowToWorkflowTests {
     }
 
     @Test
-    void aRefusalReachesTheCodeAlsoInACompensation() {
+    void aRefusalReachesTheCodeButHoldsUpNoCompensation() {
         try (BeanLab beans = new BeanLab(1, 2, false)) {
             beans.deploy(run -> {
                 List<Runnable> calls = List.of(
@@ -63,14 +63,13 @@ class WorkflowToWorkflowTests {
                         () -> run.flow.signal(Script.class, "a/b", each -> each.add("")),
                         () -> run.flow.start(Script.class, StartOptions.withId("w"), each -> each.run("")));
                 for (Runnable call : calls) {
-                    run.flow.onFailure(() -> {
-                        try {
-                            call.run();
-                        } catch (WorkflowFailure refusal) {
-                            run.items.add(refusal.getMessage());
-                        }
-                    });
+                    try {
+                        call.run();
+                    } catch (WorkflowFailure refusal) {
+                        run.items.add(refusal.getMessage());
+                    }
                 }
+                run.flow.onFailure(calls.get(0));
                 run.flow.compensate();
                 return run.flow.start(Script.class, StartOptions.withId("w").unlessExists(), each -> each.run(""))
                         + run.items;
@@ -78,7 +77,7 @@ class WorkflowToWorkflowTests {
             beans.start("w", "");
 
             assertThat(beans.result("w"))
-                    .containsSubsequence("w[", "'w' exists already", "id is not allowed", "'nobody' does not exist");
+                    .containsSubsequence("w[", "'nobody' does not exist", "id is not allowed", "'w' exists already");
         }
     }
 }

@@ -47,9 +47,19 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
     private Mono<String> change(Parameters form, String app, String id, String action) {
         return switch (action) {
             case "signal" -> signal(form, app, id).thenReturn(id);
-            case "cancel", "terminate", "retry" ->
+            case "cancel", "terminate" ->
                 workflows
                         .post(form.viewer(), app, WorkflowApi.pathOf(id) + "/" + action, "")
+                        .thenReturn(id);
+            case "retry" ->
+                workflows
+                        .post(
+                                form.viewer(),
+                                app,
+                                WorkflowApi.pathOf(id) + "/retry",
+                                json.createObjectNode()
+                                        .put("mayStartOver", form.text("from").equals("start"))
+                                        .toString())
                         .thenReturn(id);
             case "rerun" -> rerun(form, app, id);
             default ->

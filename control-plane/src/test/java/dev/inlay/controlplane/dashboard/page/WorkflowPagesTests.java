@@ -292,7 +292,7 @@ class WorkflowPagesTests {
                         submit("action=signal&name=a%2Fb%3F&payload=1.10"),
                         submit("action=signal&name=go"),
                         submit("action=cancel"),
-                        submit("action=retry"),
+                        submit("action=retry&from=start"),
                         submit("action=terminate")))
                 .extracting(Reply::location)
                 .containsOnly(PAGE);
@@ -303,7 +303,7 @@ class WorkflowPagesTests {
                         "/v1.0/workflows/dapr/a/raiseEvent/a%2Fb%3F 1.10",
                         "/v1.0/workflows/dapr/a/raiseEvent/go",
                         ONE + "/cancel",
-                        ONE + "/retry",
+                        ONE + "/retry {\"mayStartOver\":true}",
                         ONE + "/terminate",
                         ONE + "/rerun {\"eventId\":0,\"newInstanceId\":\"b\"}");
     }

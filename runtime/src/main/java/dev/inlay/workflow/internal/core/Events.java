@@ -146,6 +146,13 @@ public final class Events {
         }
     }
 
+    /** The id that the attempts and back-off timers of one call share; empty for other events. */
+    public static String callOf(HistoryEvent task) {
+        return task.hasTaskScheduled()
+                ? task.getTaskScheduled().getTaskExecutionId()
+                : task.getTimerCreated().getActivityRetry().getTaskExecutionId();
+    }
+
     /** The id of the first task that has stood where this one does. */
     public static int placeOf(HistoryEvent task) {
         return task.hasInlayRetry() ? task.getInlayRetry().getPlace() : task.getEventId();

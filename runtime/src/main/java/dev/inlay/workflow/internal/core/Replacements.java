@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Stores retries in constant space. A task with a {@link RetryState} overwrites the previous task of its call, whose result is left out. A step
@@ -15,6 +16,8 @@ import java.util.Map;
  * @param replaced by their indexes in the history
  */
 record Replacements(List<HistoryEvent> appended, Map<Integer, HistoryEvent> replaced) {
+
+    private static final Pattern CALL_OF_CLASS = Pattern.compile("[0-9a-f-]{36}:\\d+");
 
     /** @param step its events, from the one that opens it */
     static Replacements of(History past, List<HistoryEvent> step) {
@@ -49,6 +52,15 @@ record Replacements(List<HistoryEvent> appended, Map<Integer, HistoryEvent> repl
             replaced.put(history.size() - 1, rest.get(1));
         }
         return new Replacements(List.of(), replaced);
+    }
+
+    /** Whether the code can replay this attempt with a {@link RetryState}: only a workflow class can, and only without a timer for its timeout. */
+    static boolean canOverwrite(HistoryEvent attempt, History history) {
+        HistoryEvent next = history.task(attempt.getEventId() + 1);
+        boolean hasTimeout = attempt.getRouter().hasTargetAppID()
+                && next != null
+                && next.getTimerCreated().hasName();
+        return !hasTimeout && CALL_OF_CLASS.matcher(Events.callOf(attempt)).matches();
     }
 
     /** Makes an attempt the first one of its call again, in the place that it has. */

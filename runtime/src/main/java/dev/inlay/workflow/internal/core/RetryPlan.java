@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +37,6 @@ public final class RetryPlan {
     /** Stalls version 1 of the executor, which would derive other UUIDs from the new execution id. */
     private static final String NEEDS_EXECUTOR = "needs_executor_2";
 
-    private static final Pattern CALL_OF_CLASS = Pattern.compile("[0-9a-f-]{36}:\\d+");
-
     private final Instance failed;
     private final Run run;
     private final List<HistoryEvent> kept;
@@ -59,8 +56,10 @@ public final class RetryPlan {
                                     + Events.nameOf(failed.history().status()) + " (expected: FAILED, for a retry): ",
                     null);
         }
-        List<HistoryEvent> events = failed.history().events();
-        int cut = stepOfFailure(failed.history());
+        History history = LastAttempts.movedBeforeFailure(failed.history());
+        List<HistoryEvent> events = history.events();
+        // The queue has forgotten a workflow that has ended while it waited.
+        int cut = history.isQueued() ? 0 : stepOfFailure(history);
         this.failed = failed;
         this.run = last;
         this.kept = events.subList(0, cut);
@@ -102,7 +101,7 @@ public final class RetryPlan {
     }
 
     /** An attempt that was asked to stop fails because of something earlier. */
-    private static boolean isOwnFailure(History history, HistoryEvent event) {
+    static boolean isOwnFailure(History history, HistoryEvent event) {
         if (event.hasTimerFired()) {
             HistoryEvent timer = history.task(event.getTimerFired().getTimerId());
             return timer != null && timer.getTimerCreated().getName().equals(Events.DEADLINE);
@@ -116,7 +115,7 @@ public final class RetryPlan {
         return event.hasInlayRetry() && event.getTimerCreated().hasName();
     }
 
-    private static boolean isWork(HistoryEvent event) {
+    static boolean isWork(HistoryEvent event) {
         return event.hasChildWorkflowInstanceCreated()
                 || (event.hasTaskScheduled()
                         && !HOUSEKEEPING.contains(event.getTaskScheduled().getName()));
@@ -134,8 +133,17 @@ public final class RetryPlan {
         return kept.isEmpty();
     }
 
-    /** The run that has failed. */
-    public WorkflowInstance failedRun() {
+    /**
+     * The run that has failed.
+     *
+     * @throws WorkflowException if steps would run again without the caller's consent
+     */
+    public WorkflowInstance failedRun(boolean mayStartOver) {
+        if (!mayStartOver && startsOver() && discarded.stream().anyMatch(RetryPlan::isWork)) {
+            throw Refusal.INVALID.exception(
+                    "the retry would start over and repeat all steps, also those that were not undone (cure: allow that with mayStartOver, or with --start-over in the CLI): ",
+                    null);
+        }
         return run.instance();
     }
 
@@ -197,7 +205,9 @@ public final class RetryPlan {
             HistoryEvent task = failedWork(failed.history(), event);
             if (task != null && !before.stops().containsKey(task.getEventId())) {
                 repeated.add(task.getEventId());
-                if (canBeOverwritten(task, before)) {
+                // A failed attempt may have had its effect, so its call should keep its idempotency key.
+                // But its task id can never commit again.
+                if (Replacements.canOverwrite(task, before)) {
                     newTaskIds.put(task.getEventId(), failed.history().nextId() + newTaskIds.size());
                 } else {
                     newCallIds.put(task.getTaskScheduled().getTaskExecutionId(), newCallId(task));
@@ -235,22 +245,6 @@ public final class RetryPlan {
             events.remove(events.size() - 1);
         }
         return events;
-    }
-
-    /**
-     * A failed attempt may have had its effect, so its call should keep its idempotency key. But its task id can never commit again, and only the
-     * executor of workflow classes can replay an attempt with another one.
-     */
-    private static boolean canBeOverwritten(HistoryEvent task, History before) {
-        HistoryEvent next = before.task(task.getEventId() + 1);
-        boolean hasTimeout = task.getRouter().hasTargetAppID()
-                && next != null
-                && next.getTimerCreated().hasName();
-        return CALL_OF_CLASS
-                        .matcher(task.getTaskScheduled().getTaskExecutionId())
-                        .matches()
-                && !hasTimeout
-                && !before.stops().containsKey(task.getEventId());
     }
 
     /** The idempotency key follows from it. The executor's ids end with a colon and the id of the first attempt. */

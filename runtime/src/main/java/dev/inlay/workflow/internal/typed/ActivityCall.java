@@ -85,15 +85,9 @@ final class ActivityCall implements OpenCall.Work {
     void begin(Run run) {
         jitterSeed = run.instanceId().hashCode();
         executionId = journal.isDecided()
-                ? executionIdOf(journal.nextRecorded())
+                ? Events.callOf(journal.nextRecorded())
                 : run.executionId() + ":" + journal.nextId();
         attempt();
-    }
-
-    private static String executionIdOf(HistoryEvent task) {
-        return task.hasTaskScheduled()
-                ? task.getTaskScheduled().getTaskExecutionId()
-                : task.getTimerCreated().getActivityRetry().getTaskExecutionId();
     }
 
     /** Goes on from a retry that has overwritten earlier tasks, if the history has one next. */
@@ -203,7 +197,7 @@ final class ActivityCall implements OpenCall.Work {
         HistoryEvent recorded = journal.nextRecorded();
         boolean isRetried = journal.isDecided()
                 ? (recorded.getTimerCreated().hasActivityRetry() || recorded.hasInlayRetry())
-                        && executionIdOf(recorded).equals(executionId)
+                        && Events.callOf(recorded).equals(executionId)
                 : request.isCompensation() || (isRegular && !isAbandoned);
         if (!isRetried) {
             giveUp();

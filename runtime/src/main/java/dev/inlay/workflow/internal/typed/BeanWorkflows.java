@@ -49,19 +49,21 @@ public final class BeanWorkflows {
      */
     public EmbeddedWorker worker(
             List<Class<?>> workflows, List<ActivityBean> beans, Map<String, QueueSettings> queues, Scheduler threads) {
-        return worker(workflows, beans, queues, threads, new StopPolicy(null, null));
+        return worker(workflows, beans, queues, threads, new StopPolicy(null, null), null);
     }
 
-    /** The same with settings for the attempts that are stopped. */
+    /** The same with settings for the attempts that are stopped, and the outbox that the signals of workflows must not overtake. */
     public EmbeddedWorker worker(
             List<Class<?>> workflows,
             List<ActivityBean> beans,
             Map<String, QueueSettings> queues,
             Scheduler threads,
-            StopPolicy stops) {
+            StopPolicy stops,
+            @Nullable WorkflowOutbox outbox) {
         List<ActivityBean> all = new ArrayList<>(beans);
         all.add(ChildCancellation.bean(block, client(null)));
-        all.add(new ActivityBean(MessageActivities.class, new MessageActivities(block), method -> null));
+        all.add(new ActivityBean(
+                MessageActivities.class, new MessageActivities(new Deliveries(block, outbox)), method -> null));
         all.add(QueueActivities.bean(block));
         ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog.codec());
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);

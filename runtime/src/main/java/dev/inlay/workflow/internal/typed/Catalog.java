@@ -96,6 +96,9 @@ final class Catalog {
         Findings.report(
                 owner,
                 signatures
+                        // Spring calls the setters of a bean, with objects that are no data.
+                        .filter(each ->
+                                each.hasResult() || !each.method().getName().matches("set\\p{Lu}.*"))
                         .flatMap(each -> SignatureCheck.problems(each, isLocal, isLocal ? codec : codec.plain()))
                         .sorted()
                         .toList(),

@@ -92,8 +92,8 @@ record DefaultBlockingClient(WorkflowClient client) implements BlockingWorkflowC
     }
 
     @Override
-    public void retry(String id) {
-        await(client.retry(id));
+    public void retry(String id, boolean mayStartOver) {
+        await(client.retry(id, mayStartOver));
     }
 
     @Override

@@ -118,14 +118,17 @@ final class DefaultWorkflowClient implements WorkflowClient {
             String id = idOf(options);
             return call(id, workflows -> {
                 Recorder.Call first = recorder.record(type, Run.class, run);
-                EventRaisedEvent event = CallEvents.event(recorder.record(type, Signal.class, signal), "");
+                EventRaisedEvent.Builder event =
+                        CallEvents.event(recorder.record(type, Signal.class, signal), "").toBuilder();
+                event.getInlayCallBuilder().setIsWithStart(true);
                 Mono<Void> check = options.replacesEnded() ? Mono.empty() : checkHasNotEnded(workflows, id);
                 return CallEvents.start(
                         workflows,
                         id,
                         options,
                         first,
-                        start -> deliveries.send(id, WithStart.pack(workflows.raised(id, event), start), check));
+                        start ->
+                                deliveries.send(id, WithStart.pack(workflows.raised(id, event.build()), start), check));
             });
         });
     }
@@ -395,8 +398,8 @@ final class DefaultWorkflowClient implements WorkflowClient {
     }
 
     @Override
-    public Mono<Void> retry(String id) {
-        return call(id, workflows -> workflows.retry(id));
+    public Mono<Void> retry(String id, boolean mayStartOver) {
+        return call(id, workflows -> workflows.retry(id, mayStartOver));
     }
 
     @Override

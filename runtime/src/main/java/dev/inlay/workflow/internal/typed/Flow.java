@@ -370,14 +370,14 @@ final class Flow implements WorkflowContext {
     @Override
     public <W> void signal(Class<W> receiver, String id, Consumer<W> signal) {
         beforeChange();
-        new OtherWorkflows(parts, catalog, codec).signal(receiver, id, signal);
+        new OtherWorkflows(run, parts, catalog, codec).signal(receiver, id, signal);
     }
 
     @Override
     public <W> String start(Class<W> detached, StartOptions options, Consumer<W> runMethod) {
         beforeChange();
         String id = options.id().isEmpty() ? uuid().toString() : options.id();
-        new OtherWorkflows(parts, catalog, codec).start(detached, id, options, runMethod);
+        new OtherWorkflows(run, parts, catalog, codec).start(detached, id, options, runMethod);
         return id;
     }
 

@@ -53,13 +53,16 @@ final class LastSignals {
         return true;
     }
 
-    /** A {@code @Run} method that would return without ever waiting gets its signals before it begins. */
+    /** A {@code @Run} method that would return without ever waiting gets the signal of {@code signalWithStart} before it begins. */
     void beforeRunMethod(Branches branches) {
         if (isToPostpone(START)) {
             record(START, 0);
             awaitSignals(branches);
         }
-        lastResult = START;
+        lastResult = events.raisedInStep()
+                        .anyMatch(event -> event.getEventRaised().getInlayCall().getIsWithStart())
+                ? START
+                : null;
     }
 
     /** A method that fails before that, as for an invalid argument, has not set the fields that signal methods need. */

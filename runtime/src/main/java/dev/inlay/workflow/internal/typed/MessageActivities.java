@@ -30,9 +30,11 @@ class MessageActivities {
     private static final int ATTEMPTS_FOR_CHILD = 12;
 
     private final LazyWorkflows block;
+    private final Deliveries deliveries;
 
-    MessageActivities(LazyWorkflows block) {
-        this.block = block;
+    MessageActivities(Deliveries deliveries) {
+        this.block = deliveries.block();
+        this.deliveries = deliveries;
     }
 
     /** @param event an {@link EventRaisedEvent} in Base64 */
@@ -49,9 +51,8 @@ class MessageActivities {
         // Earlier releases tell equal signals apart only by their times.
         Instant distinct = Instant.parse(time)
                 .plusNanos(Math.floorMod(attempt.idempotencyKey().hashCode(), 1_000_000));
-        Mono<Void> sent = block.engine()
-                .client()
-                .send(id, Events.at(distinct).setEventRaised(signal).build());
+        Mono<Void> sent = deliveries.sendAtOnce(
+                id, Events.at(distinct).setEventRaised(signal).build());
         boolean mayBeStarting = isChild && attempt.attempt() < ATTEMPTS_FOR_CHILD;
         return refusalOf(
                 id,

@@ -7,18 +7,19 @@ import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
-import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowCallException;
 import dev.inlay.workflow.WorkflowFailure;
+import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import java.lang.annotation.Annotation;
 import java.util.Base64;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** The signals and starts that a run sends, as {@link MessageActivities}. Only for the code of the workflow. */
-record OtherWorkflows(RunParts parts, Catalog catalog, JsonCodec codec) {
+record OtherWorkflows(Run run, RunParts parts, Catalog catalog, JsonCodec codec) {
 
     <W> void signal(Class<W> type, String id, Consumer<W> signal) {
         EventRaisedEvent event = CallEvents.event(record(type, Signal.class, signal), "");
@@ -34,10 +35,10 @@ record OtherWorkflows(RunParts parts, Catalog catalog, JsonCodec codec) {
                 isChild);
     }
 
-    <W> void start(Class<W> type, String id, StartOptions options, Consumer<W> run) {
+    <W> void start(Class<W> type, String id, StartOptions options, Consumer<W> runMethod) {
         CreateInstanceRequest request;
         try {
-            request = CallEvents.request(id, options, record(type, Run.class, run));
+            request = CallEvents.request(id, options, record(type, dev.inlay.workflow.Run.class, runMethod));
         } catch (WorkflowException invalid) {
             throw parts.stall(invalid);
         }
@@ -48,7 +49,8 @@ record OtherWorkflows(RunParts parts, Catalog catalog, JsonCodec codec) {
                 encode(request),
                 parts.journal().now().toString(),
                 CallEvents.timeoutMillis(options),
-                options.toleratesExisting());
+                // The failed run may have started it.
+                options.toleratesExisting() || run.start().getInlayIsRetried());
     }
 
     /** The code must not take a call that cannot be converted for the failure of a step. */
@@ -78,7 +80,16 @@ record OtherWorkflows(RunParts parts, Catalog catalog, JsonCodec codec) {
                                 activity, "", signature.writeArguments(arguments, codec), ActivityOptions.defaults()));
         parts.branches().add(call);
         String refusal = String.valueOf(signature.readResult(parts.resultOf(call), codec));
-        if (!refusal.isEmpty()) {
+        if (!refusal.isEmpty() && activity.equals(MessageActivities.SIGNAL) && call.owner().isCompensating) {
+            // A compensation must succeed if there is nothing to undo.
+            if (!parts.journal().isReplaying()) {
+                LoggerFactory.getLogger("dapr.runtime.wfengine")
+                        .warn(
+                                "A compensation of the workflow '{}' goes on without its signal: {}",
+                                run.instanceId(),
+                                refusal);
+            }
+        } else if (!refusal.isEmpty()) {
             throw new WorkflowFailure(WorkflowCallException.class.getName(), refusal, null);
         }
     }

@@ -88,7 +88,7 @@ final class Values implements JsonCodec {
             return longer;
         }
         // An iterator is empty when it is written again.
-        boolean isBetter = !UNREADABLE.equals(remaining) && longer.length > json.length;
+        boolean isBetter = !UNREADABLE.equals(remaining) && !remaining.equals(loss) && longer.length > json.length;
         report(type, isBetter ? remaining : loss, mayRefuse);
         return isBetter ? longer : json;
     }

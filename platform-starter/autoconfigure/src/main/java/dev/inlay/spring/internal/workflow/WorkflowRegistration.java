@@ -64,7 +64,7 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         }
         WorkflowClassCheck.checkAll(workflows, beans);
         // The outbox must deliver what was committed before a crash, whether or not a bean uses the client again.
-        beans.getBeanProvider(WorkflowOutbox.class).getIfAvailable();
+        WorkflowOutbox outbox = beans.getBeanProvider(WorkflowOutbox.class).getIfAvailable();
         Scheduler created = VirtualThreads.orPool(
                 THREAD_NAME, environment, size -> new ElasticScheduler(size, DetachedThreads.factory(THREAD_NAME)));
         threads = created;
@@ -76,7 +76,8 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
                         declarations.stream().map(this::activities).toList(),
                         queues(),
                         created,
-                        new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()));
+                        new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()),
+                        outbox);
     }
 
     private Map<String, QueueSettings> queues() {
@@ -96,7 +97,9 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         if (type == null || type.getName().startsWith("java.")) {
             return;
         }
-        if (type.getDeclaredAnnotation(Activities.class) != null) {
+        // Mockito copies the annotations to the classes that it generates.
+        if (type.getDeclaredAnnotation(Activities.class) != null
+                && !type.getName().contains("$MockitoMock$")) {
             found.add(type);
         }
         addDeclarations(type.getSuperclass(), found);

@@ -29,9 +29,8 @@ final class Ledger {
     }
 
     /** @param areAhead whether those are wanted that precede the commit, or the others */
-    List<Obligation> ofStep(Instance instance, Step step, boolean areAhead) {
+    List<Obligation> ofStep(Instance instance, Step step, Commit commit, boolean areAhead) {
         Run run = step.run();
-        Commit commit = step.commit();
         return run == null
                 ? List.of()
                 : Obligations.of(instance, run, commit).stream()

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Dapr's keys of a workflow, and their values. {@code metadata} says how many events there are, so keys beyond that do not count. */
@@ -66,7 +65,10 @@ final class StateLayout {
             @Nullable BackendWorkflowStateMetadata metadata) {
 
         List<StateChange> all() {
-            return Stream.of(hidden, atomic, obsolete).flatMap(List::stream).toList();
+            List<StateChange> all = new ArrayList<>(hidden);
+            all.addAll(atomic);
+            all.addAll(obsolete);
+            return all;
         }
     }
 

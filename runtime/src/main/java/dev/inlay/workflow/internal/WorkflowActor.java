@@ -212,7 +212,7 @@ final class WorkflowActor {
 
     private Mono<List<HistoryEvent>> fulfilAhead(Step step) {
         return parts.writesDaprReminders()
-                ? debts.fulfilAhead(ledger.ofStep(instance, step, true))
+                ? debts.fulfilAhead(ledger.ofStep(instance, step, step.commit(), true))
                 : Mono.just(List.of());
     }
 
@@ -415,7 +415,10 @@ final class WorkflowActor {
         if (step.isStalled() && commit.appended().isEmpty()) {
             proceed();
         } else {
-            write(commit, Math.max(0, step.taken() - instance.inbox().size()), ledger.ofStep(instance, step, false));
+            write(
+                    commit,
+                    Math.max(0, step.taken() - instance.inbox().size()),
+                    ledger.ofStep(instance, step, commit, false));
         }
     }
 

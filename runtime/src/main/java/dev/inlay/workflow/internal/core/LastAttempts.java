@@ -64,7 +64,7 @@ final class LastAttempts {
         for (HistoryEvent event : events.subList(step, events.size())) {
             HistoryEvent task = taskOf(history, event);
             String call = Events.callOf(task);
-            if (!calls.contains(call) || (!Events.isTask(event) && task.equals(lastAttempts.get(call)))) {
+            if (!calls.contains(call) || (!Events.isTask(event) && Objects.equals(task, lastAttempts.get(call)))) {
                 moved.add(event);
             }
         }

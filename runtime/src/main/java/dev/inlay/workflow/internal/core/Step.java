@@ -116,7 +116,12 @@ public final class Step {
     }
 
     public static boolean terminates(List<HistoryEvent> pending) {
-        return pending.stream().anyMatch(HistoryEvent::hasExecutionTerminated);
+        for (HistoryEvent event : pending) {
+            if (event.hasExecutionTerminated()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** After a crash of daprd, the inbox can have the result of a task that the events before it will begin. */

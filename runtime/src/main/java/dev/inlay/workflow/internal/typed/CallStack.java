@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The methods of the application through which a call has come. Taking the stack is cheap, but a question may read class files.
+ * The methods of the application through which a call has come. A question may read class files.
  *
  * @param callee the name of the method that the first frame calls
  */

@@ -184,6 +184,22 @@ final class Cancellation {
         return branches.current().uncancellable > 0 || version.isCleanup(stack);
     }
 
+    /** Throws a cancellation that keeps the call from beginning. Returns whether a later one spares it. */
+    BooleanSupplier beforeCall(LazyStack stack) {
+        Branch root = branches.root;
+        if (branches.running().isEmpty() && root.uncancellable == 0 && !root.isInterrupted()) {
+            return () -> version.isCleanup(stack.get());
+        }
+        boolean isProtected = isProtected(stack.get());
+        throwIfInterrupted(isProtected, null);
+        return () -> isProtected;
+    }
+
+    /** A handler cannot take the stack of the call in which the {@code @Run} method waits. */
+    void beforeHandler() {
+        branches.root.calls.forEach(OpenCall::isProtected);
+    }
+
     void throwIfInterrupted() {
         throwIfInterrupted(false, null);
     }

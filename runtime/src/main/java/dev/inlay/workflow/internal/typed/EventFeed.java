@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +44,12 @@ final class EventFeed {
         fresh.addAll(step.events());
         unacknowledged = step.unacknowledged();
         freshResults.clear();
-        step.events().stream()
-                .map(Events::resolvedTask)
-                .filter(Objects::nonNull)
-                .forEach(freshResults::add);
+        for (HistoryEvent event : step.events()) {
+            Integer task = Events.resolvedTask(event);
+            if (task != null) {
+                freshResults.add(task);
+            }
+        }
     }
 
     /** The next start, result or raised event; null if there is none yet. */

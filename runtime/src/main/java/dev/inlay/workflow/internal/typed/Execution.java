@@ -150,11 +150,12 @@ final class Execution implements Interpreter.Engine {
 
     @Override
     public NewEvents exchange(WorkflowResponse step, boolean isBusy, int threads) {
-        replacement = step.getActionsList().stream()
-                .filter(WorkflowAction::hasInlayRetry)
-                .mapToInt(WorkflowAction::getId)
-                .findAny()
-                .orElse(0);
+        replacement = 0;
+        for (WorkflowAction action : step.getActionsList()) {
+            if (action.hasInlayRetry()) {
+                replacement = action.getId();
+            }
+        }
         Optional<MonoSink<WorkflowResponse>> waiting = leaveCode();
         parking.park(this, isBusy, threads);
         waiting.ifPresent(reply -> reply.success(step));

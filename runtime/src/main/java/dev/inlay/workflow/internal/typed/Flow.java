@@ -141,9 +141,8 @@ final class Flow implements WorkflowContext {
             Function<String, OpenCall.Work> begin) {
         beforeChange();
         Branch branch = branches.current();
-        CallStack stack = CallStack.ofProxy(signature.method());
-        boolean isProtected = cancellation.isProtected(stack);
-        cancellation.throwIfInterrupted(isProtected, null);
+        LazyStack stack = new LazyStack(signature.method());
+        BooleanSupplier isProtected = cancellation.beforeCall(stack);
         int id = journal.nextId();
         String input = write("an argument for " + what, () -> signature.writeArguments(arguments, codec.to(appId)));
         OpenCall call = new OpenCall(id, branch, isProtected, begin.apply(input));
@@ -158,7 +157,7 @@ final class Flow implements WorkflowContext {
         };
         // In an uncancellable block, the stack ends at that block and not at the function.
         ResultUse use = branch.kind == Branch.Kind.ASYNC && branch.uncancellable == 0
-                ? parts.version().useOfResult(stack)
+                ? parts.version().useOfResult(stack.get())
                 : ResultUse.OTHER;
         if (use != ResultUse.OTHER) {
             Object placeholder = signature.placeholder();

@@ -94,6 +94,7 @@ final class Messages {
             }
             Branches branches = parts.branches();
             Branch branch = new Branch(Branch.Kind.HANDLER, branches.root, handler, false);
+            parts.cancellation().beforeHandler();
             parts.cancellation().passOnTo(branch);
             branches.start(branch, () -> call(handler, workflow, arguments, updateId, place));
         }

@@ -1,12 +1,22 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * The call of an activity or a child workflow.
  *
  * @param id that of its first task
- * @param isProtected whether a cancellation spares it
+ * @param protection whether a cancellation spares it
  */
-record OpenCall(int id, Branch owner, boolean isProtected, Work work) {
+record OpenCall(int id, Branch owner, BooleanSupplier protection, Work work) {
+
+    OpenCall(int id, Branch owner, boolean isProtected, Work work) {
+        this(id, owner, () -> isProtected, work);
+    }
+
+    boolean isProtected() {
+        return protection.getAsBoolean();
+    }
 
     /** The tasks of a call. */
     interface Work {

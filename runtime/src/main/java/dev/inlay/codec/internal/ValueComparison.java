@@ -4,6 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.net.URL;
+import java.sql.Timestamp;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
@@ -147,11 +148,15 @@ public final class ValueComparison {
         if (sent instanceof BigDecimal one && arrived instanceof BigDecimal other) {
             return one.compareTo(other) == 0;
         } else if (sent instanceof Date one && arrived instanceof Date other) {
-            return one.getTime() == other.getTime();
+            return one.getTime() == other.getTime() && nanosInMillisecond(one) == nanosInMillisecond(other);
         } else if (sent instanceof Calendar one && arrived instanceof Calendar other) {
             return one.compareTo(other) == 0;
         }
         return sent instanceof CharSequence one && arrived instanceof String other && other.contentEquals(one);
+    }
+
+    private static int nanosInMillisecond(Date date) {
+        return date instanceof Timestamp exact ? exact.getNanos() % 1_000_000 : 0;
     }
 
     private boolean isIntended(Object sent, Object arrived) {

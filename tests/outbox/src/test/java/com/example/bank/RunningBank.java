@@ -245,7 +245,7 @@ public final class RunningBank implements AutoCloseable {
     /** An attempt as any instance would make it, whatever the history of a workflow says. */
     public Mono<String> attempt(String key, int taskId, Mono<?>... steps) {
         return exactlyOnce()
-                .run(key, taskId, steps(steps).map(String::valueOf).defaultIfEmpty(""))
+                .run(key, taskId, null, steps(steps).map(String::valueOf).defaultIfEmpty(""))
                 .subscribeOn(Schedulers.boundedElastic());
     }
 

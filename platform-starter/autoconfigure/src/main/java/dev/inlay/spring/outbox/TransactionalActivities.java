@@ -4,11 +4,10 @@ import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.time.BlockingCalls;
-import dev.inlay.time.Durations;
-import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.internal.typed.ExactlyOnce;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +92,7 @@ final class TransactionalActivities implements ActivityTransactions {
         definition.setName(beanClass.getName() + "." + method.getName());
         TransactionManager manager = managerOf(beanClass, attribute);
         ExactlyOnce once = manager instanceof PlatformTransactionManager blocking
-                ? ofJdbc(blocking, withTimeoutOf(method, definition))
+                ? ofJdbc(blocking, definition)
                 : ofR2dbc((ReactiveTransactionManager) manager, definition);
         if (once == null) {
             LOG.warn(
@@ -121,12 +120,10 @@ final class TransactionalActivities implements ActivityTransactions {
      * An interrupt does not end a JDBC statement that waits for a lock, and the attempt has no outcome until that ends. The activity's own
      * timeout comes first, although Hibernate rounds down.
      */
-    private static TransactionDefinition withTimeoutOf(Method method, DefaultTransactionDefinition definition) {
-        Activity settings = method.getAnnotation(Activity.class);
-        if (settings != null
-                && !settings.timeout().isEmpty()
-                && definition.getTimeout() == TransactionDefinition.TIMEOUT_DEFAULT) {
-            long seconds = Durations.parse(settings.timeout()).toSeconds() + TIMEOUT_MARGIN_SECONDS;
+    private static TransactionDefinition withTimeout(TransactionDefinition ofMethod, @Nullable Duration timeout) {
+        DefaultTransactionDefinition definition = new DefaultTransactionDefinition(ofMethod);
+        if (timeout != null && definition.getTimeout() == TransactionDefinition.TIMEOUT_DEFAULT) {
+            long seconds = timeout.toSeconds() + TIMEOUT_MARGIN_SECONDS;
             // Drivers convert it to milliseconds in an int.
             if (seconds < Integer.MAX_VALUE / 1000) {
                 definition.setTimeout((int) seconds);
@@ -174,7 +171,7 @@ final class TransactionalActivities implements ActivityTransactions {
                 .map(database -> new Once(
                         shared(database.dataSource(), database),
                         true,
-                        blocking(new TransactionTemplate(manager, definition)),
+                        timeout -> blocking(new TransactionTemplate(manager, withTimeout(definition, timeout))),
                         blocking(new TransactionTemplate(manager))))
                 .orElse(null);
     }
@@ -195,7 +192,7 @@ final class TransactionalActivities implements ActivityTransactions {
         return new Once(
                 shared(database.connections(), database),
                 false,
-                TransactionalOperator.create(manager, definition)::transactional,
+                timeout -> TransactionalOperator.create(manager, definition)::transactional,
                 TransactionalOperator.create(manager)::transactional);
     }
 
@@ -224,11 +221,14 @@ final class TransactionalActivities implements ActivityTransactions {
     }
 
     /**
-     * @param ofMethod runs work in a transaction with the settings of the method
+     * @param ofMethod runs work in a transaction with the settings of the method and the timeout of an attempt
      * @param plain runs work in one with the defaults
      */
     private record Once(
-            Shared database, boolean blocks, UnaryOperator<Mono<String>> ofMethod, UnaryOperator<Mono<String>> plain)
+            Shared database,
+            boolean blocks,
+            Function<@Nullable Duration, UnaryOperator<Mono<String>>> ofMethod,
+            UnaryOperator<Mono<String>> plain)
             implements ExactlyOnce {
 
         @Override
@@ -237,8 +237,8 @@ final class TransactionalActivities implements ActivityTransactions {
         }
 
         @Override
-        public Mono<String> run(String key, int taskId, Mono<String> code) {
-            return ofMethod.apply(database.table().run(key, taskId, code));
+        public Mono<String> run(String key, int taskId, @Nullable Duration timeout, Mono<String> code) {
+            return ofMethod.apply(timeout).apply(database.table().run(key, taskId, code));
         }
 
         @Override

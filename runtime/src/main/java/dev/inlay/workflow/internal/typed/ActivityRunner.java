@@ -112,9 +112,7 @@ final class ActivityRunner {
                 progress,
                 values,
                 time);
-        Mono<String> ended = Mono.defer(() -> attempt(activity, target, attempt))
-                .onErrorResume(failure -> attempt.running().awaitEnd().then(Mono.error(failure)));
-        Mono<ActivityResponse> response = traced(activity, target, ended)
+        Mono<ActivityResponse> response = traced(activity, target, Mono.defer(() -> attempt(activity, target, attempt)))
                 .map(json -> (json.isEmpty()
                                 ? ActivityResponse.newBuilder()
                                 : ActivityResponse.newBuilder().setResult(StringValue.of(json)))
@@ -174,8 +172,14 @@ final class ActivityRunner {
                         .scheduler(time.scheduler())
                         .filter(error -> !isClosed)
                         .doBeforeRetry(retry -> logUnknownOutcome(attempt, target, retry)));
+        // A method that has caught its interrupt may return with half of its work.
+        Mono<String> whole =
+                code.flatMap(result -> attempt.running().isOver() ? Mono.error(AttemptCode::over) : Mono.just(result));
         return transactions.admit(attempt.supervise(placed.apply(transactions.run(
-                        attempt.idempotencyKey(), taskId, transactions.blocks() ? code : ApplicationCode.run(code))))
+                        attempt.idempotencyKey(),
+                        taskId,
+                        attempt.timeout(),
+                        transactions.blocks() ? whole : ApplicationCode.run(whole))))
                 .onErrorResume(failure -> committed.switchIfEmpty(Mono.error(failure))));
     }
 

@@ -92,14 +92,22 @@ public final class Attempt implements ActivityContext {
         return activity.task().getTaskScheduled().getInlayTimeouts();
     }
 
+    @Nullable Duration timeout() {
+        return orElse(timeoutsOfCall().getTimeoutMillis(), method.timeout());
+    }
+
     private @Nullable Duration heartbeatTimeout() {
         return orElse(timeoutsOfCall().getHeartbeatMillis(), method.heartbeatTimeout());
     }
 
-    /** Applies the timeouts to the code, and gives it its progress. */
-    Mono<String> supervise(Mono<String> work) {
-        Mono<String> code = work.doOnCancel(running::abandon);
-        Duration timeout = orElse(timeoutsOfCall().getTimeoutMillis(), method.timeout());
+    /** Applies the timeouts to the code, gives it its progress, and awaits its end. */
+    Mono<String> supervise(Mono<String> code) {
+        return limit(code.doOnCancel(running::abandon))
+                .onErrorResume(failure -> running.awaitEnd().then(Mono.error(failure)));
+    }
+
+    private Mono<String> limit(Mono<String> code) {
+        Duration timeout = timeout();
         Duration silence = heartbeatTimeout();
         Mono<String> limited =
                 timeout == null ? code : code.timeout(timeout, timedOut("ended within", timeout), time.scheduler());

@@ -84,7 +84,7 @@ final class AttemptCode {
     @SuppressWarnings("FutureReturnValueIgnored") // The failure of the stage is that of the attempt.
     private void returned(@Nullable Object result) {
         synchronized (this) {
-            // A method that has finished its work in spite of the interrupt can still commit.
+            // The interrupt must not break the rollback.
             if (thread != null && isStopped()) {
                 Thread.interrupted();
             }

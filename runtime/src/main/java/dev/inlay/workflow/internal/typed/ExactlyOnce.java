@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
@@ -14,8 +16,12 @@ public interface ExactlyOnce {
     /** Waits until a connection is likely to be free. */
     <T> Mono<T> admit(Mono<T> attempt);
 
-    /** Runs the code, unless an attempt has committed: then it returns the result of that one. Any failure is a rollback. */
-    Mono<String> run(String key, int taskId, Mono<String> code);
+    /**
+     * Runs the code, unless an attempt has committed: then it returns the result of that one. Any failure is a rollback.
+     *
+     * @param timeout of the attempt, which also limits its statements
+     */
+    Mono<String> run(String key, int taskId, @Nullable Duration timeout, Mono<String> code);
 
     /** Makes sure that this attempt and the earlier ones never commit. Returns the result if one has. */
     Mono<String> abandon(String key, int taskId);

@@ -49,8 +49,7 @@ record OtherWorkflows(Run run, RunParts parts, Catalog catalog, JsonCodec codec)
                 encode(request),
                 parts.journal().now().toString(),
                 CallEvents.timeoutMillis(options),
-                // The failed run may have started it.
-                options.toleratesExisting() || run.start().getInlayIsRetried());
+                options.toleratesExisting());
     }
 
     /** The code must not take a call that cannot be converted for the failure of a step. */

@@ -124,7 +124,7 @@ final class Values implements JsonCodec {
 
     private void report(Type type, String loss, boolean mayRefuse) {
         String problem = type.getTypeName() + loss
-                + " (cure: use records, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
+                + " (cure: use records and java.time, and declare the exact types instead of Object or a superclass; mark a field that need not arrive with @JsonIgnore)";
         if (isStrict && mayRefuse) {
             throw new CodecException(problem, new IllegalArgumentException("inlay.workflows.strict refuses the value"));
         } else if (reported.add(type)) {

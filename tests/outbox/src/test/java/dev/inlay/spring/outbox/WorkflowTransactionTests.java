@@ -433,6 +433,19 @@ class WorkflowTransactionTests {
 
     @ParameterizedTest
     @EnumSource(names = "JPA")
+    void an_attempt_that_swallows_its_interrupt_does_not_commit_half_of_its_work(Setup setup) throws IOException {
+        use(setup);
+        Mono<String> swallowing =
+                Mono.fromCallable(() -> new CompletableFuture<String>().get()).onErrorReturn("half");
+
+        assertThat(bank.result(bank.hurriedErrand(id, bank.book(id), swallowing)))
+                .isEqualTo(TIMED_OUT);
+
+        assertThat(bank.bookings(id)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "JPA")
     void a_timeout_also_ends_a_statement_that_waits_for_a_lock(Setup setup) throws Exception {
         use(setup);
         try (Connection other = requireNonNull(bank.admin.getDataSource()).getConnection();
@@ -441,6 +454,8 @@ class WorkflowTransactionTests {
             statement.execute("INSERT INTO bookings VALUES ('" + id + "')");
 
             assertThat(bank.result(bank.hurriedErrand(id, bank.book(id)))).isEqualTo(TIMED_OUT);
+            assertThat(bank.result(bank.errand(id + "-with-options", bank.book(id))))
+                    .isEqualTo(TIMED_OUT);
 
             other.rollback();
         }

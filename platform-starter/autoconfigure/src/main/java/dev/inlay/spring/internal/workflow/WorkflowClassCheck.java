@@ -102,7 +102,7 @@ final class WorkflowClassCheck extends ClassVisitor {
                 .filter(type -> MergedAnnotations.from(type).isPresent("jakarta.persistence.Entity"))
                 .distinct()
                 .forEach(entity -> LOG.warn(
-                        "The workflow {} stores the JPA entity {} as JSON, which can lose its relations (cure: pass its id, or a record)",
+                        "The workflow {} or one of its activities stores the JPA entity {} as JSON, which can lose its relations (cure: pass its id, or a record)",
                         workflow.getName(),
                         entity.getSimpleName()));
     }

@@ -270,6 +270,7 @@ class ValuesTests {
         fluent.token = "secret";
         return Stream.of(
                 Arguments.of(fluent, "Fluent.token arrives as null"),
+                Arguments.of(Timestamp.valueOf("2031-03-01 00:30:00.123456"), "Timestamp arrives with another value"),
                 Arguments.of(
                         new Untyped(Map.of("secret", 5L)), "Untyped.data[] is sent as Long, and arrives as Integer"),
                 Arguments.of(

@@ -174,7 +174,7 @@ final class ActivityRunner {
                         .doBeforeRetry(retry -> logUnknownOutcome(attempt, target, retry)));
         // A method that has caught its interrupt may return with half of its work.
         Mono<String> whole =
-                code.flatMap(result -> attempt.running().isOver() ? Mono.error(AttemptCode::over) : Mono.just(result));
+                code.flatMap(result -> attempt.isOver() ? Mono.error(AttemptCode::over) : Mono.just(result));
         return transactions.admit(attempt.supervise(placed.apply(transactions.run(
                         attempt.idempotencyKey(),
                         taskId,

@@ -80,6 +80,11 @@ public final class Attempt implements ActivityContext {
         }
     }
 
+    /** Also after a shutdown, which interrupts the code, too. */
+    boolean isOver() {
+        return running.isOver() || isClosed.getAsBoolean();
+    }
+
     AttemptCode running() {
         return running;
     }
@@ -200,7 +205,7 @@ public final class Attempt implements ActivityContext {
             progress = json;
             isUnsaved.set(true);
         }
-        if (running.isOver() || isClosed.getAsBoolean()) {
+        if (isOver()) {
             throw AttemptCode.over();
         }
     }

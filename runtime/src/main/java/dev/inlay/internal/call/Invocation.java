@@ -1,0 +1,25 @@
+package dev.inlay.internal.call;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * One attempt of a piece of background work.
+ *
+ * @param id the same when this work is delivered again after a crash, and different for other work of the method
+ * @param mayBeRepeat false if the work has certainly not begun before
+ * @param context what {@link StoredContext#capture} has returned to the creator of the work
+ * @param timeout after this time, the method is stopped with a {@code TimeoutException}; null for no limit
+ * @param stop emits a reason to interrupt the method or to cancel its publisher. The call then fails with that reason
+ * @param scope is opened on each thread that enters the method, and closed when the thread leaves it
+ */
+public record Invocation(
+        String id,
+        boolean mayBeRepeat,
+        Map<String, String> context,
+        @Nullable Duration timeout,
+        Mono<Throwable> stop,
+        Supplier<AutoCloseable> scope) {}

@@ -33,7 +33,11 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(2, "inlay.exact-json", "true"),
             new Change(2, "inlay.workflows.strict", "true"),
             new Change(2, "inlay.workflows.interrupt-activities", "true"),
-            new Change(2, "inlay.workflows.activity-stop-timeout", "5m"));
+            new Change(2, "inlay.workflows.activity-stop-timeout", "5m"),
+            new Change(2, "inlay.jobs.spring-cron", "true"),
+            new Change(2, "inlay.background.concurrency", "64"),
+            new Change(2, "inlay.background.keep-alive", "true"),
+            new Change(2, "inlay.background.strict", "true"));
 
     private static final String PROPERTY = "inlay.defaults";
     private static final String SOURCE_NAME = "inlayVersionedDefaults";

@@ -29,6 +29,7 @@ public final class BeanMethod {
 
     private final Method method;
     private final String beanName;
+    private final Class<?> beanClass;
     private final Supplier<Object> bean;
     private final Scheduler threads;
     private final @Nullable ReactiveAdapter publisher;
@@ -37,9 +38,10 @@ public final class BeanMethod {
      * @param bean is created with the first call
      * @param threads for methods that may block
      */
-    BeanMethod(Method method, String beanName, Supplier<Object> bean, Scheduler threads) {
+    BeanMethod(Method method, String beanName, Class<?> beanClass, Supplier<Object> bean, Scheduler threads) {
         this.method = method;
         this.beanName = beanName;
+        this.beanClass = beanClass;
         this.bean = bean;
         this.threads = threads;
         this.publisher = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
@@ -48,6 +50,15 @@ public final class BeanMethod {
     /** As declared, without the proxy of the bean. */
     public Method method() {
         return method;
+    }
+
+    public String beanName() {
+        return beanName;
+    }
+
+    /** The class of the bean without its proxy. It may have inherited the method. */
+    public Class<?> beanClass() {
+        return beanClass;
     }
 
     /** The types of the arguments of {@link #call}: those of the method, without the continuation of a suspending function. */

@@ -91,7 +91,7 @@ public final class BeanMethodRegistrar
             found.add(kind);
         }
         annotated.forEach((method, annotation) -> {
-            BeanMethod called = new BeanMethod(method, bean, () -> beans.getBean(bean), threads());
+            BeanMethod called = new BeanMethod(method, bean, type, () -> beans.getBean(bean), threads());
             String problem = KotlinMethods.problem(method);
             if (problem != null) {
                 throw new InvalidMethodException(called, kind.annotation(), problem);

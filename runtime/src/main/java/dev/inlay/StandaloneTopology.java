@@ -1,7 +1,8 @@
 package dev.inlay;
 
-import dev.inlay.cluster.internal.SoleScheduler;
+import dev.inlay.cluster.internal.SoleInstance;
 import dev.inlay.component.ComponentRegistry;
+import dev.inlay.job.internal.move.ApplicationScheduler;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.LocalPlacement;
@@ -11,28 +12,24 @@ import dev.inlay.state.ActorStore;
 import org.jspecify.annotations.Nullable;
 
 /** The only instance of its application. It hosts all actors, triggers all jobs, and warns if it finds a second instance. */
-record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCredentials credentials)
+record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCredentials credentials, SoleInstance sole)
         implements Topology {
 
     StandaloneTopology(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
         this(
                 new LocalPlacement(builder.options.app().appId()),
-                scheduler(builder, registry, connector),
-                builder.credentials);
-    }
-
-    private static JobScheduler scheduler(
-            InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
-        JobScheduler local = RuntimeScheduler.withTakeover(
-                RuntimeScheduler.configured(builder, registry, connector), builder, registry);
-        return builder.probesForSecondInstance
-                ? new SoleScheduler(
-                        local, builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time)
-                : local;
+                RuntimeScheduler.withTakeover(
+                        RuntimeScheduler.configured(builder, registry, connector), builder, registry),
+                builder.credentials,
+                new SoleInstance(
+                        builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time));
+        if (builder.probesForSecondInstance && scheduler instanceof ApplicationScheduler local) {
+            local.onUse(sole::inUse, sole);
+        }
     }
 
     @Override
     public @Nullable String secondInstanceWarning() {
-        return scheduler instanceof SoleScheduler sole ? sole.secondInstanceWarning() : null;
+        return sole.secondInstanceWarning();
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.job;
 
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ public interface BlockingJobClient {
     @Nullable ScheduledJob get(String name);
 
     /**
-     * Reads all jobs of this application.
+     * Reads all jobs of this application, without its background tasks.
      *
      * @return the jobs
      * @throws dev.inlay.error.InlayException with {@link dev.inlay.error.JobError#LIST} if the scheduler fails or
@@ -91,4 +92,158 @@ public interface BlockingJobClient {
      *     cannot be reached
      */
     void deleteAll(String namePrefix);
+
+    /**
+     * Enqueues a background task that is due immediately. In a database transaction, the task is part of that transaction.
+     *
+     * @param <T> the type of the bean
+     * @param type the class or interface of the bean
+     * @param call calls the method, as {@code mails -> mails.send(id)}. The arguments are stored as JSON
+     * @return the name of the task
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T> String enqueue(Class<T> type, TaskCall<T> call) {
+        return enqueue(type, call, TaskOptions.now());
+    }
+
+    /**
+     * Enqueues a background task with a due time or a key. In a database transaction, the task is part of that transaction.
+     *
+     * @param <T> the type of the bean
+     * @param type the class or interface of the bean
+     * @param call calls the method, as {@code mails -> mails.send(id)}. The arguments are stored as JSON
+     * @param options when the task is due, and its key
+     * @return the name of the task, or that of the existing task with the same key
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T> String enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        throw unsupported("enqueue");
+    }
+
+    /**
+     * Enqueues a background task for each item. In a database transaction, all tasks are part of that transaction. Otherwise a call
+     * that fails may have enqueued some of them.
+     *
+     * @param <T> the type of the bean
+     * @param <E> the type of the items
+     * @param type the class or interface of the bean
+     * @param items the items, which are read once
+     * @param call calls the method for an item, as {@code Mails::send}
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T, E> void enqueueAll(Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call) {
+        enqueueAll(type, items, call, item -> TaskOptions.now());
+    }
+
+    /**
+     * Enqueues a background task for each item, each with its own due time or key.
+     *
+     * @param <T> the type of the bean
+     * @param <E> the type of the items
+     * @param type the class or interface of the bean
+     * @param items the items, which are read once
+     * @param call calls the method for an item, as {@code Mails::send}
+     * @param options returns the options for an item
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T, E> void enqueueAll(
+            Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
+        throw unsupported("enqueueAll");
+    }
+
+    /**
+     * Pauses a job, or all jobs and tasks of a method, on all instances within about a second. Runs in progress go on. The pause lasts
+     * until {@link #resume}, even if the job is replaced or deleted. It is no part of a transaction.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @throws dev.inlay.error.InlayException if there is no such method or job
+     */
+    default void pause(String name) {
+        throw unsupported("pause");
+    }
+
+    /**
+     * Ends a pause. A repeating job runs once for all due times that it has missed. The call also succeeds if the name is not paused.
+     *
+     * @param name the name of a job method, of a job or of a task
+     */
+    default void resume(String name) {
+        throw unsupported("resume");
+    }
+
+    /**
+     * Reads what is paused.
+     *
+     * @return the names that were passed to {@link #pause}
+     */
+    default List<String> paused() {
+        throw unsupported("paused");
+    }
+
+    /**
+     * Makes a job or task due immediately, also during a back-off. A repeating job continues on its schedule from now. The call has no
+     * effect on a job that is due or running, and does not end a pause. It is no part of a transaction.
+     *
+     * @param name the name of a job or task
+     * @return {@code false} if there is no such job
+     */
+    default boolean runNow(String name) {
+        throw unsupported("runNow");
+    }
+
+    /**
+     * Interrupts the run of a job or task, on whichever instance, without a retry. A task or a job that is due once is also deleted,
+     * whereas a repeating job keeps its schedule. The call does not wait for the method to end, and is no part of a transaction.
+     *
+     * @param name the name of a job or task
+     * @return {@code false} if there was nothing to cancel
+     */
+    default boolean cancel(String name) {
+        throw unsupported("cancel");
+    }
+
+    /**
+     * Reads the state and the next due time of a job or task.
+     *
+     * @param name the name of a job or task
+     * @return the status, or {@code null} if the job does not exist or has ended
+     */
+    default @Nullable JobStatus status(String name) {
+        throw unsupported("status");
+    }
+
+    /**
+     * Reads the state of the job methods that this instance has.
+     *
+     * @return the methods, in the order of their names
+     */
+    default List<JobMethodStatus> methods() {
+        throw unsupported("methods");
+    }
+
+    /**
+     * Reads the latest runs. Those of other instances appear after about a second.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @param limit the maximum number of runs, from 1 to 1,000
+     * @return the runs in progress, and then the others, the latest first
+     */
+    default List<JobRun> runs(String name, int limit) {
+        throw unsupported("runs");
+    }
+
+    /**
+     * Reads the latest runs that have failed or were lost in a crash.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @param limit the maximum number of runs, from 1 to 1,000
+     * @return the runs, the latest first
+     */
+    default List<JobRun> failedRuns(String name, int limit) {
+        throw unsupported("failedRuns");
+    }
+
+    private UnsupportedOperationException unsupported(String method) {
+        return new UnsupportedOperationException(getClass().getName() + " does not implement " + method);
+    }
 }

@@ -7,29 +7,37 @@ import dev.inlay.codec.TypedValue;
 import dev.inlay.error.JobError;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.run.DataTypes;
+import dev.inlay.job.internal.run.JobDefinition;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.run.TaskRecorder;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
-import dev.inlay.time.BlockingCalls;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * {@link JobClient} that converts values to JSON.
  *
  * @param handlers the handlers in this process
  */
-record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, HandlerTable handlers, JsonCodec json)
+record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry handlers, JsonCodec json)
         implements JobClient {
+
+    /** Enough to fill the batches of a store. */
+    private static final int PARALLEL_TASKS = 512;
 
     @Override
     public Mono<Void> schedule(String name, JobOptions options, @Nullable Object data) {
@@ -44,18 +52,73 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, HandlerTable 
     }
 
     private Mono<Void> schedule(String name, JobOptions options, @Nullable Object data, boolean overwrite) {
-        return Mono.defer(() -> jobs.schedule(job(name, options, data), overwrite))
+        return Mono.deferContextual(caller -> jobs.schedule(job(name, options, data, caller), overwrite))
                 .onErrorMap(error -> explain("schedule", name, error));
     }
 
-    dev.inlay.scheduler.Job job(String name, JobOptions options, @Nullable Object data) {
+    @Override
+    public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        return Mono.deferContextual(caller -> {
+            dev.inlay.scheduler.Job task = task(type, call, options, dataType(caller));
+            return store(task).thenReturn(task.key().name());
+        });
+    }
+
+    @Override
+    public <T, E> Mono<Void> enqueueAll(
+            Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
+        return Mono.deferContextual(caller -> Flux.fromIterable(tasks(type, items, call, options, caller))
+                .flatMap(this::store, PARALLEL_TASKS)
+                .then());
+    }
+
+    /** All at once, because the items and the functions are the caller's and may need its thread, as lazy entities do. */
+    <T, E> List<dev.inlay.scheduler.Job> tasks(
+            Class<T> type,
+            Iterable<E> items,
+            TaskCall.ForEach<T, E> call,
+            Function<E, TaskOptions> options,
+            ContextView caller) {
+        String dataType = dataType(caller);
+        List<dev.inlay.scheduler.Job> tasks = new ArrayList<>();
+        items.forEach(item -> tasks.add(task(type, bean -> call.call(bean, item), options.apply(item), dataType)));
+        return tasks;
+    }
+
+    <T> dev.inlay.scheduler.Job task(Class<T> type, TaskCall<T> call, TaskOptions options, String dataType) {
+        TaskRecorder.Recorded recorded = handlers.record(type, call);
+        JobDefinition method = recorded.method();
+        return jobOf(
+                TaskNames.of(method.name(), options.key()),
+                options.schedule().withFailurePolicy(method.policy().fallback()),
+                new JobData(dataType, recorded.arguments()));
+    }
+
+    Mono<Void> store(dev.inlay.scheduler.Job task) {
+        return jobs.schedule(task, false)
+                .onErrorComplete(JobException::isDuplicate)
+                .onErrorMap(error -> explain("enqueue", task.key().name(), error));
+    }
+
+    String dataType(ContextView caller) {
+        return DataTypes.withContext(handlers.captureContext(caller));
+    }
+
+    dev.inlay.scheduler.Job job(String name, JobOptions options, @Nullable Object data, ContextView caller) {
+        return jobOf(
+                name,
+                options,
+                new JobData(dataType(caller), data == null ? new byte[0] : TypedValue.encode(data, json)));
+    }
+
+    private static dev.inlay.scheduler.Job jobOf(String name, JobOptions options, JobData data) {
         return new dev.inlay.scheduler.Job(
                 new JobKey(JobTarget.APPLICATION, name),
                 options.schedule(),
                 options.dueTime(),
                 options.ttl(),
                 options.repeats(),
-                data == null ? JobData.NONE : new JobData("", TypedValue.encode(data, json)),
+                data,
                 options.failurePolicy());
     }
 
@@ -79,7 +142,8 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, HandlerTable 
     public Flux<ScheduledJob> list() {
         return jobs.list()
                 .onErrorMap(error -> CallerErrors.explain(error, "list the jobs"))
-                .filter(job -> !job.key().name().equals(DeclaredJobs.REGISTRY))
+                .filter(job -> !job.key().name().equals(DeclaredJobs.REGISTRY)
+                        && TaskNames.methodOf(job.key().name()) == null)
                 .map(this::scheduled);
     }
 
@@ -91,6 +155,55 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, HandlerTable 
     @Override
     public Mono<Void> deleteAll(String namePrefix) {
         return jobs.deleteAll(namePrefix).onErrorMap(error -> explain("delete", namePrefix + "*", error));
+    }
+
+    private JobOperations operations() {
+        return new JobOperations(handlers);
+    }
+
+    @Override
+    public Mono<Void> pause(String name) {
+        return operations().pause(name);
+    }
+
+    @Override
+    public Mono<Void> resume(String name) {
+        return operations().resume(name);
+    }
+
+    @Override
+    public Flux<String> paused() {
+        return operations().paused();
+    }
+
+    @Override
+    public Mono<Boolean> runNow(String name) {
+        return operations().runNow(name);
+    }
+
+    @Override
+    public Mono<Boolean> cancel(String name) {
+        return operations().cancel(name);
+    }
+
+    @Override
+    public Mono<JobStatus> status(String name) {
+        return operations().status(name);
+    }
+
+    @Override
+    public Flux<JobMethodStatus> methods() {
+        return operations().methods();
+    }
+
+    @Override
+    public Flux<JobRun> runs(String name, int limit) {
+        return operations().runs(name, limit);
+    }
+
+    @Override
+    public Flux<JobRun> failedRuns(String name, int limit) {
+        return operations().failedRuns(name, limit);
     }
 
     static Throwable explain(String verb, String name, Throwable error) {
@@ -119,42 +232,5 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, HandlerTable 
     @Override
     public BlockingJobClient blocking() {
         return new DefaultBlockingJobClient(this);
-    }
-
-    record DefaultBlockingJobClient(JobClient client) implements BlockingJobClient {
-
-        @Override
-        public void schedule(String name, JobOptions options, @Nullable Object data) {
-            await(client.schedule(name, options, data));
-        }
-
-        @Override
-        public boolean scheduleIfAbsent(String name, JobOptions options, @Nullable Object data) {
-            return Boolean.TRUE.equals(await(client.scheduleIfAbsent(name, options, data)));
-        }
-
-        @Override
-        public @Nullable ScheduledJob get(String name) {
-            return await(client.get(name));
-        }
-
-        @Override
-        public List<ScheduledJob> list() {
-            return Objects.requireNonNull(await(client.list().collectList()));
-        }
-
-        @Override
-        public void delete(String name) {
-            await(client.delete(name));
-        }
-
-        @Override
-        public void deleteAll(String namePrefix) {
-            await(client.deleteAll(namePrefix));
-        }
-
-        private static <T> @Nullable T await(Mono<T> call) {
-            return BlockingCalls.await(call, "a call for jobs", "JobClient");
-        }
     }
 }

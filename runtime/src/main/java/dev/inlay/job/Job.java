@@ -28,7 +28,7 @@ import java.lang.annotation.Target;
  * {@link JobName @JobName} gets the name of the job.
  *
  * <p>The method may block, unless it returns a publisher such as {@code Mono<Void>}. Any other return value is ignored.
- * If the method fails, the {@link dev.inlay.scheduler.FailurePolicy} of the job decides whether it is retried. The
+ * If the method fails, the {@link dev.inlay.scheduler.FailurePolicy} of the job or {@link #attempts} decides whether it is retried. The
  * method can be called twice for one due time, so it must be idempotent.
  *
  * <p>For work that has several steps, start a {@link dev.inlay.workflow.Workflow @Workflow} from the method. For a
@@ -71,4 +71,64 @@ public @interface Job {
      *     or an empty string for none
      */
     String every() default "";
+
+    /**
+     * The maximum number of attempts for one due time, including the first. After the last one, the run is kept as a failed trigger, and a
+     * repeating job continues on its schedule.
+     *
+     * @return the number of attempts, or 0 for the failure policy of the job. With a {@link #backoff}, 0 stands for 20
+     */
+    int attempts() default 0;
+
+    /**
+     * The delay before the second attempt, such as {@code 30s}. The back-off is exponential: each further delay is twice as long, minus a
+     * jitter of up to 20 percent.
+     *
+     * @return the initial back-off, or an empty string for 10 seconds
+     */
+    String backoff() default "";
+
+    /**
+     * The upper limit for the delay between two attempts.
+     *
+     * @return the maximum back-off, or an empty string for one hour
+     */
+    String maxBackoff() default "";
+
+    /**
+     * The exceptions after which there is no further attempt.
+     *
+     * @return the exception classes, whose subclasses match as well
+     */
+    Class<? extends Throwable>[] noRetryFor() default {};
+
+    /**
+     * The maximum duration of one attempt. An attempt that takes longer is interrupted and fails with a {@code TimeoutException}. The time
+     * for which a job waits for its turn does not count.
+     *
+     * @return the timeout, or an empty string for no limit
+     */
+    String timeout() default "";
+
+    /**
+     * The maximum number of runs of this method at the same time, on all instances together.
+     *
+     * @return the limit, or 0 for none
+     */
+    int concurrency() default 0;
+
+    /**
+     * The maximum rate at which attempts of this method start, on all instances together. The starts are spaced evenly.
+     *
+     * @return a number and a period, such as {@code 10/s}, {@code 100/m} or {@code 5/15m}, or an empty string for no limit
+     */
+    String rate() default "";
+
+    /**
+     * The priority of this method when background work waits for its turn in an instance. A method with a lower priority gets fewer turns,
+     * but does not starve.
+     *
+     * @return a number that is higher for more urgent work
+     */
+    int priority() default 0;
 }

@@ -7,12 +7,15 @@ import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.block.NoSettings;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.ComponentObservation.Metric;
 import dev.inlay.telemetry.internal.FailureListener;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import reactor.core.publisher.Mono;
@@ -45,31 +48,43 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
         scheduler.onFailedTrigger(
                 key -> FailureListener.of(context.telemetry()).triggerFailed(key.target() instanceof JobTarget.Actor));
         RawJobClient raw = new DefaultRawJobClient(scheduler);
-        HandlerTable handlers = new HandlerTable();
+        JobRegistry handlers = new JobRegistry(scheduler, context.time());
         DeclaredJobs declared = new DeclaredJobs(scheduler, context.time());
         DefaultJobClient typed = new DefaultJobClient(raw, scheduler, handlers, context.json());
         BooleanSupplier canDeliver = () -> context.application().get() != null || !handlers.isEmpty();
         return new Instance(
                 scheduler,
+                handlers,
+                context.time(),
                 canDeliver,
                 new JobDelivery(context, handlers),
                 List.of(
                         typed,
                         raw,
                         declared,
+                        handlers,
                         new DefaultJobChanges(typed, context.time()),
                         new FailedTriggerClient(scheduler)));
     }
 
     /** @param canDeliver whether there is anybody to call; otherwise other instances get the jobs */
     private record Instance(
-            JobScheduler scheduler, BooleanSupplier canDeliver, JobHandler delivery, List<Object> clients)
+            JobScheduler scheduler,
+            JobRegistry registry,
+            TimeSource time,
+            BooleanSupplier canDeliver,
+            JobHandler delivery,
+            List<Object> clients)
             implements BlockInstance<NoSettings> {
+
+        /** A scheduler that is down does not delay a shutdown for the sake of the history. */
+        private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
         @Override
         public Mono<Void> startInbound() {
             return Mono.fromRunnable(() -> {
                 if (canDeliver.getAsBoolean()) {
+                    registry.start();
                     scheduler.startJobs(delivery);
                 }
             });
@@ -77,7 +92,22 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
 
         @Override
         public Mono<Void> stopInbound() {
-            return scheduler.stopJobs();
+            return Mono.when(scheduler.stopJobs(), registry.stop())
+                    .then(registry.report()
+                            .timeout(
+                                    REPORT_TIMEOUT,
+                                    Mono.empty(),
+                                    time.uncontrolled().scheduler()));
+        }
+
+        @Override
+        public Mono<Void> reset() {
+            return registry.reset();
+        }
+
+        @Override
+        public Mono<Void> close() {
+            return registry.close();
         }
 
         @Override

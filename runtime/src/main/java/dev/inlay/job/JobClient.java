@@ -82,7 +82,7 @@ public interface JobClient {
     Mono<ScheduledJob> get(String name);
 
     /**
-     * Reads all jobs of this application.
+     * Reads all jobs of this application, without its background tasks.
      *
      * @return the jobs
      * @throws dev.inlay.error.InlayException with {@link dev.inlay.error.JobError#LIST} if the scheduler fails or
@@ -111,6 +111,160 @@ public interface JobClient {
     Mono<Void> deleteAll(String namePrefix);
 
     /**
+     * Enqueues a background task that is due immediately. In a database transaction, the task is part of that transaction.
+     *
+     * @param <T> the type of the bean
+     * @param type the class or interface of the bean
+     * @param call calls the method, as {@code mails -> mails.send(id)}. The arguments are stored as JSON
+     * @return the name of the task
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call) {
+        return enqueue(type, call, TaskOptions.now());
+    }
+
+    /**
+     * Enqueues a background task with a due time or a key. In a database transaction, the task is part of that transaction.
+     *
+     * @param <T> the type of the bean
+     * @param type the class or interface of the bean
+     * @param call calls the method, as {@code mails -> mails.send(id)}. The arguments are stored as JSON
+     * @param options when the task is due, and its key
+     * @return the name of the task, or that of the existing task with the same key
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        throw unsupported("enqueue");
+    }
+
+    /**
+     * Enqueues a background task for each item. In a database transaction, all tasks are part of that transaction. Otherwise a call
+     * that fails may have enqueued some of them.
+     *
+     * @param <T> the type of the bean
+     * @param <E> the type of the items
+     * @param type the class or interface of the bean
+     * @param items the items, which are read once
+     * @param call calls the method for an item, as {@code Mails::send}
+     * @return a {@code Mono} that completes when the tasks are stored
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T, E> Mono<Void> enqueueAll(Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call) {
+        return enqueueAll(type, items, call, item -> TaskOptions.now());
+    }
+
+    /**
+     * Enqueues a background task for each item, each with its own due time or key.
+     *
+     * @param <T> the type of the bean
+     * @param <E> the type of the items
+     * @param type the class or interface of the bean
+     * @param items the items, which are read once
+     * @param call calls the method for an item, as {@code Mails::send}
+     * @param options returns the options for an item
+     * @return a {@code Mono} that completes when the tasks are stored
+     * @throws IllegalArgumentException if the call is not that of one {@link Durable @Durable} method
+     */
+    default <T, E> Mono<Void> enqueueAll(
+            Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
+        throw unsupported("enqueueAll");
+    }
+
+    /**
+     * Pauses a job, or all jobs and tasks of a method, on all instances within about a second. Runs in progress go on. The pause lasts
+     * until {@link #resume}, even if the job is replaced or deleted. It is no part of a transaction.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @return a {@code Mono} that completes when the pause is stored
+     * @throws dev.inlay.error.InlayException if there is no such method or job
+     */
+    default Mono<Void> pause(String name) {
+        throw unsupported("pause");
+    }
+
+    /**
+     * Ends a pause. A repeating job runs once for all due times that it has missed. The call also succeeds if the name is not paused.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @return a {@code Mono} that completes when the pause has ended
+     */
+    default Mono<Void> resume(String name) {
+        throw unsupported("resume");
+    }
+
+    /**
+     * Reads what is paused.
+     *
+     * @return the names that were passed to {@link #pause}
+     */
+    default Flux<String> paused() {
+        throw unsupported("paused");
+    }
+
+    /**
+     * Makes a job or task due immediately, also during a back-off. A repeating job continues on its schedule from now. The call has no
+     * effect on a job that is due or running, and does not end a pause. It is no part of a transaction.
+     *
+     * @param name the name of a job or task
+     * @return {@code false} if there is no such job
+     */
+    default Mono<Boolean> runNow(String name) {
+        throw unsupported("runNow");
+    }
+
+    /**
+     * Interrupts the run of a job or task, on whichever instance, without a retry. A task or a job that is due once is also deleted,
+     * whereas a repeating job keeps its schedule. The call does not wait for the method to end, and is no part of a transaction.
+     *
+     * @param name the name of a job or task
+     * @return {@code false} if there was nothing to cancel
+     */
+    default Mono<Boolean> cancel(String name) {
+        throw unsupported("cancel");
+    }
+
+    /**
+     * Reads the state and the next due time of a job or task.
+     *
+     * @param name the name of a job or task
+     * @return the status, or an empty {@code Mono} if the job does not exist or has ended
+     */
+    default Mono<JobStatus> status(String name) {
+        throw unsupported("status");
+    }
+
+    /**
+     * Reads the state of the job methods that this instance has.
+     *
+     * @return the methods, in the order of their names
+     */
+    default Flux<JobMethodStatus> methods() {
+        throw unsupported("methods");
+    }
+
+    /**
+     * Reads the latest runs. Those of other instances appear after about a second.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @param limit the maximum number of runs, from 1 to 1,000
+     * @return the runs in progress, and then the others, the latest first
+     */
+    default Flux<JobRun> runs(String name, int limit) {
+        throw unsupported("runs");
+    }
+
+    /**
+     * Reads the latest runs that have failed or were lost in a crash.
+     *
+     * @param name the name of a job method, of a job or of a task
+     * @param limit the maximum number of runs, from 1 to 1,000
+     * @return the runs, the latest first
+     */
+    default Flux<JobRun> failedRuns(String name, int limit) {
+        throw unsupported("failedRuns");
+    }
+
+    /**
      * Registers a function that handles the job with the given name in this process. It is the programmatic equivalent
      * of a {@link Job @Job} method, and takes precedence over the endpoint {@code POST /job/<name>}.
      *
@@ -134,7 +288,7 @@ public interface JobClient {
      */
     default <T> void handleAll(
             String namePrefix, TypeRef<T> type, BiFunction<String, @Nullable T, ? extends Publisher<?>> handler) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement handleAll");
+        throw unsupported("handleAll");
     }
 
     /**
@@ -150,4 +304,8 @@ public interface JobClient {
 
     /** {@return a client whose methods block until they have their result} */
     BlockingJobClient blocking();
+
+    private UnsupportedOperationException unsupported(String method) {
+        return new UnsupportedOperationException(getClass().getName() + " does not implement " + method);
+    }
 }

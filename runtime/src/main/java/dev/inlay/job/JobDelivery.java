@@ -8,12 +8,19 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.internal.run.ActiveRun;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.job.internal.run.MethodRunner;
+import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.time.internal.ApplicationCode;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -23,7 +30,7 @@ import reactor.core.publisher.Mono;
  *
  * @param handlers the handlers in this process
  */
-record JobDelivery(BlockContext context, HandlerTable handlers) implements JobHandler {
+record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.scheduler.cluster");
 
@@ -48,32 +55,70 @@ record JobDelivery(BlockContext context, HandlerTable handlers) implements JobHa
     @Override
     public Mono<Void> trigger(DueJob job) {
         String name = job.key().name();
-        Mono<Boolean> delivery = context.telemetry()
-                .observeInbound(
-                        JobBlock.TRIGGER, "scheduler", OPERATION, MessageHeaders.empty(), trace -> deliver(job, trace));
-        return TriggerLog.warnIfStuck(job.key(), delivery, context.time())
+        JobRegistry.Handler handler = handlers.handlerOf(name);
+        MethodRunner method = handler == null ? null : handler.method();
+        JobHandler function = handler == null ? null : handler.function();
+        if (handler == null && TaskNames.methodOf(name) != null) {
+            return Mono.error(UndeliveredException.declined(
+                    "the application has no method with @Durable(\"" + TaskNames.methodOf(name) + "\")"));
+        }
+        return Mono.deferContextual(scheduler -> {
+            Attempt attempt = scheduler.getOrDefault(Attempt.class, null);
+            return method == null
+                    ? handlers.track(job, attempt, JobMethodStatus.OTHER, run -> callOther(job, function, run))
+                    : handlers.track(job, attempt, method.definition().name(), run -> callMethod(job, method, run));
+        });
+    }
+
+    private Mono<Void> callMethod(DueJob job, MethodRunner method, ActiveRun run) {
+        boolean mayTakeLong =
+                method.definition().isDurable() || method.definition().policy().timeout() != null;
+        return method.run(run, call -> {
+            Mono<Void> observed = observe(run, trace -> inProcess(job, call));
+            return mayTakeLong ? observed : TriggerLog.warnIfStuck(job.key(), observed, context.time());
+        });
+    }
+
+    /** @param function null for the application's route */
+    private Mono<Void> callOther(DueJob job, @Nullable JobHandler function, ActiveRun run) {
+        Mono<Void> observed =
+                observe(run, trace -> function == null ? deliver(job, trace) : inProcess(job, function.trigger(job)));
+        return run.execute(TriggerLog.warnIfStuck(job.key(), observed, context.time())
+                        .or(run.stopped().flatMap(Mono::error)))
+                .onErrorResume(JobDelivery::isNotFound, error -> notFound(run.name()));
+    }
+
+    private static boolean isNotFound(Throwable error) {
+        return error instanceof RejectedJobException rejected && rejected.status == NOT_FOUND;
+    }
+
+    private Mono<Void> observe(ActiveRun run, Function<MessageHeaders, Mono<Boolean>> call) {
+        return context.telemetry()
+                .observeInbound(JobBlock.TRIGGER, "scheduler", OPERATION, MessageHeaders.empty(), call)
                 .then()
-                .onErrorResume(
-                        error -> error instanceof RejectedJobException rejected && rejected.status == NOT_FOUND,
-                        error -> notFound(name))
-                .doOnError(
-                        RejectedJobException.class,
-                        error -> LOG.error("An attempt of the job '{}' has failed: {}", name, error.getMessage()))
-                .doOnError(
-                        error -> !(error instanceof RejectedJobException
-                                || error instanceof UndeliveredException
-                                || error instanceof JobNotFoundException),
-                        error -> LOG.error("An attempt of the job '{}' has failed", name, error));
+                .doOnError(error -> logFailure(run, error));
+    }
+
+    private static void logFailure(ActiveRun run, Throwable error) {
+        if (run.isCancelled()) {
+            LOG.info("The job '{}' was cancelled", run.name());
+        } else if (error instanceof RejectedJobException) {
+            if (!isNotFound(error)) {
+                LOG.error("An attempt of the job '{}' has failed: {}", run.name(), error.getMessage());
+            }
+        } else if (!(error instanceof UndeliveredException)) {
+            LOG.error("An attempt of the job '{}' has failed", run.name(), error);
+        }
+    }
+
+    private Mono<Boolean> inProcess(DueJob job, Mono<Void> call) {
+        return context.time()
+                .track(
+                        () -> "the job '" + job.key().name() + "'",
+                        ApplicationCode.guard(call).thenReturn(true));
     }
 
     private Mono<Boolean> deliver(DueJob job, MessageHeaders trace) {
-        JobHandler handler = handlers.get(job.key().name());
-        if (handler != null) {
-            return context.time()
-                    .track(
-                            () -> "the job '" + job.key().name() + "'",
-                            ApplicationCode.guard(handler.trigger(job)).thenReturn(true));
-        }
         AppChannel application = context.application().get();
         if (application == null) {
             return Mono.error(noHandler(job, "the application has no method for this job"));

@@ -72,7 +72,7 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
     }
 
     private JobChange scheduling(Operation operation, String name, JobOptions options, @Nullable Object data) {
-        Job job = immediate.job(name, options, data);
+        Job job = immediate.job(name, options, data, reactor.util.context.Context.empty());
         try {
             JobNames.check(job.key());
             TriggerTimes.checkLimits(job);
@@ -108,7 +108,56 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
 
     @Override
     public Mono<ScheduledJob> get(String name) {
-        return outbox.keepTransaction(immediate.get(name).flux()).singleOrEmpty();
+        return keepTransaction(immediate.get(name));
+    }
+
+    private <T> Mono<T> keepTransaction(Mono<T> call) {
+        return outbox.keepTransaction(call.flux()).singleOrEmpty();
+    }
+
+    @Override
+    public Mono<Void> pause(String name) {
+        return keepTransaction(immediate.pause(name));
+    }
+
+    @Override
+    public Mono<Void> resume(String name) {
+        return keepTransaction(immediate.resume(name));
+    }
+
+    @Override
+    public Flux<String> paused() {
+        return outbox.keepTransaction(immediate.paused());
+    }
+
+    @Override
+    public Mono<Boolean> runNow(String name) {
+        return keepTransaction(immediate.runNow(name));
+    }
+
+    @Override
+    public Mono<Boolean> cancel(String name) {
+        return keepTransaction(immediate.cancel(name));
+    }
+
+    @Override
+    public Mono<JobStatus> status(String name) {
+        return keepTransaction(immediate.status(name));
+    }
+
+    @Override
+    public Flux<JobMethodStatus> methods() {
+        return outbox.keepTransaction(immediate.methods());
+    }
+
+    @Override
+    public Flux<JobRun> runs(String name, int limit) {
+        return outbox.keepTransaction(immediate.runs(name, limit));
+    }
+
+    @Override
+    public Flux<JobRun> failedRuns(String name, int limit) {
+        return outbox.keepTransaction(immediate.failedRuns(name, limit));
     }
 
     @Override
@@ -134,6 +183,6 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
 
     @Override
     public BlockingJobClient blocking() {
-        return new DefaultJobClient.DefaultBlockingJobClient(this);
+        return new DefaultBlockingJobClient(this);
     }
 }

@@ -94,6 +94,11 @@ public interface JobScheduler {
         return Mono.empty();
     }
 
+    /** A further interface of this scheduler; null if it has none of this type. */
+    default <T> @Nullable T extension(Class<T> type) {
+        return type.isInstance(this) ? type.cast(this) : null;
+    }
+
     /** Stops all deliveries and closes connections. The jobs stay. */
     Mono<Void> close();
 }

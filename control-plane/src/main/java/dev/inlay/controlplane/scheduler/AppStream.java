@@ -3,6 +3,7 @@ package dev.inlay.controlplane.scheduler;
 import com.google.protobuf.Any;
 import dev.inlay.job.internal.delivery.Delivery;
 import dev.inlay.job.internal.delivery.Limit;
+import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.delivery.Outlet;
 import dev.inlay.job.internal.delivery.Subscription;
 import dev.inlay.job.internal.delivery.TriggerLoop;
@@ -16,6 +17,9 @@ import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestInitial;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobNames;
+import dev.inlay.scheduler.JobTarget;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -35,6 +39,8 @@ import org.slf4j.LoggerFactory;
 final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
+
+    private static final int MAX_METHODS_BYTES = 256 << 10;
 
     private final TriggerLoop triggers;
     private final AppAuthorization authorization;
@@ -97,7 +103,22 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
                 .filter(limit -> limit.hasActor() && limit.getMaxConcurrent() > 0)
                 .map(limit -> limit(initial.getNamespace(), limit))
                 .toList();
-        return new Subscription(targets, limits, ExtraFields.instanceOf(request));
+        return new Subscription(targets, limits, ExtraFields.instanceOf(request))
+                .withMethods(JobKeys.appTarget(initial.getNamespace(), initial.getAppId()), methods(request));
+    }
+
+    /** Their names become those of queues, so one that the database refuses would hold up the claims of all applications. */
+    private static List<MethodOffer> methods(WatchJobsRequest request) {
+        try {
+            List<MethodOffer> methods = ExtraFields.methodsOf(request);
+            if (!methods.isEmpty() && request.getSerializedSize() > MAX_METHODS_BYTES) {
+                throw new IllegalArgumentException("they have more than " + MAX_METHODS_BYTES + " bytes");
+            }
+            methods.forEach(method -> JobNames.check(new JobKey(JobTarget.APPLICATION, method.name())));
+            return methods;
+        } catch (RuntimeException e) {
+            throw invalid("the job methods are invalid: " + e.getMessage());
+        }
     }
 
     private static Limit limit(String namespace, ConcurrencyLimit limit) {
@@ -173,6 +194,9 @@ final class AppStream implements StreamObserver<WatchJobsRequest>, Outlet {
         }
         if (JobKeys.isFailed(delivery.trigger().key())) {
             ExtraFields.markRetry(response);
+        }
+        if (job.getMetadata().getTarget().hasJob()) {
+            ExtraFields.setAttempt(response, delivery.trigger().attempt());
         }
         app.onNext(response.build());
     }

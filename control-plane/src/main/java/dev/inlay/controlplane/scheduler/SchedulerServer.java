@@ -76,6 +76,7 @@ final class SchedulerServer implements SmartLifecycle {
     private final Membership membership;
     private final SchedulerService service;
     private final FailedTriggerService failedTriggers;
+    private final JobControlService control;
     private final RuleRelayService ruleRelay;
     private final Disposable.Swap sampling = Disposables.swap();
     private @Nullable GrpcServer server;
@@ -120,6 +121,7 @@ final class SchedulerServer implements SmartLifecycle {
         this.service =
                 new SchedulerService(store, triggers, times, membership.addresses(), authorization, metrics, time);
         this.failedTriggers = new FailedTriggerService(store.failedTriggers(), service, authorization, time);
+        this.control = new JobControlService(store, triggers, service, authorization, time);
         this.ruleRelay = new RuleRelayService(new RuleRegistry(limits.rules()), authorization);
     }
 
@@ -148,21 +150,26 @@ final class SchedulerServer implements SmartLifecycle {
                         .intercept(new CallerIdentity())
                         .addService(service)
                         .addService(failedTriggers)
+                        .addService(control)
                         .addService(ruleRelay));
         server = next;
         port = ((InetSocketAddress) ServerStart.await(next.start())).getPort();
         sampling.update(Disposables.composite(
-                trimFailedTriggers(),
+                trimRegularly(),
                 Flux.interval(METRICS_INTERVAL, time.scheduler())
                         .onBackpressureDrop()
                         .subscribe(tick -> triggers.inspect(metrics::sample))));
         LOG.info("Running gRPC server on port {}", port);
     }
 
-    private Disposable trimFailedTriggers() {
+    private Disposable trimRegularly() {
         return Flux.interval(TRIM_INTERVAL, time.scheduler())
                 .onBackpressureDrop()
-                .concatMap(tick -> store.failedTriggers().trim(JobKeys.FAILED, ALL_FAILED, time.now()), 0)
+                .concatMap(
+                        tick -> store.failedTriggers()
+                                .trim(JobKeys.FAILED, ALL_FAILED, time.now())
+                                .then(store.documents().expire(time.now()).onErrorComplete()),
+                        0)
                 .subscribe();
     }
 

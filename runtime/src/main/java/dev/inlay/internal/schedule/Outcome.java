@@ -1,16 +1,21 @@
 package dev.inlay.internal.schedule;
 
 import dev.inlay.error.ErrorMessages;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the delivery of a trigger has ended.
  *
  * @param reason why it did not succeed, as one short line; empty if that is not known
+ * @param retry what the method says about the retry of a failed attempt; null if the failure policy of the job decides
  */
-public record Outcome(Kind kind, String reason) {
+public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
     public static final Outcome NOT_FOUND = new Outcome(Kind.NOT_FOUND, "");
+
+    public static final Outcome RETURNED = new Outcome(Kind.RETURNED, "");
 
     private static final int MAX_REASON = 300;
 
@@ -23,6 +28,8 @@ public record Outcome(Kind kind, String reason) {
         UNDELIVERED,
         /** The instance has no handler for the trigger, but one of another version may. That is no attempt. */
         DECLINED,
+        /** The instance has not begun the job, because it stops or because the job was paused while it waited there. That is no attempt. */
+        RETURNED,
 
         /**
          * The application has answered a job with status 404, either on purpose or because it has no handler. The job is offered to each
@@ -40,6 +47,13 @@ public record Outcome(Kind kind, String reason) {
         }
     }
 
+    /** @param delay the back-off; null if there is no retry */
+    public record RetryDecision(@Nullable Duration delay) {}
+
+    public Outcome(Kind kind, String reason) {
+        this(kind, reason, null);
+    }
+
     public static Outcome failed(String reason) {
         return new Outcome(Kind.FAILED, reason);
     }
@@ -54,6 +68,9 @@ public record Outcome(Kind kind, String reason) {
 
     /** The outcome of a handler that has failed. */
     public static Outcome of(Throwable error) {
+        if (error instanceof OutcomeException known) {
+            return known.outcome();
+        }
         if (error instanceof JobNotFoundException) {
             return NOT_FOUND;
         }

@@ -62,6 +62,10 @@ public final class TriggerRule {
      * @param now when it ended
      */
     public Step after(Job job, Progress progress, Outcome outcome, Instant began, Instant now) {
+        if (outcome.kind() == Outcome.Kind.RETURNED) {
+            // It keeps its place in the order.
+            return new Step(new NextAttempt(progress, progress.due()), false, null);
+        }
         if (!outcome.isAttempt()) {
             Duration late =
                     Duration.ofSeconds(now.getEpochSecond() - progress.due().getEpochSecond());
@@ -70,7 +74,7 @@ public final class TriggerRule {
             return new Step(new NextAttempt(progress, now.plus(delay)), false, null);
         }
         boolean hasFailed = outcome.kind() == Outcome.Kind.FAILED;
-        Duration interval = hasFailed ? retryInterval(job, progress) : null;
+        Duration interval = hasFailed ? retryInterval(job, progress, outcome.retry()) : null;
         if (interval != null) {
             return new Step(new NextAttempt(progress.failed(), now.plus(interval)), false, null);
         }
@@ -86,6 +90,15 @@ public final class TriggerRule {
     /** Whether the failure policy allows no retry after the next attempt. */
     public static boolean isLastAttempt(Job job, Progress progress) {
         return retryInterval(job, progress) == null;
+    }
+
+    private static @Nullable Duration retryInterval(
+            Job job, Progress progress, Outcome.@Nullable RetryDecision decision) {
+        if (decision == null) {
+            return retryInterval(job, progress);
+        }
+        Duration delay = decision.delay();
+        return delay == null ? null : within(delay, Duration.ZERO, MAX_RETRY_INTERVAL);
     }
 
     private static @Nullable Duration retryInterval(Job job, Progress progress) {

@@ -1,5 +1,6 @@
 package dev.inlay.job.local;
 
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.scheduler.Job;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -182,6 +183,18 @@ final class JobTable {
     @Nullable Entry claimed(String key, long generation) {
         Entry entry = entries.get(key);
         return entry != null && entry.generation == generation && claimed.contains(entry) ? entry : null;
+    }
+
+    long countParked(String target) {
+        return parked.getOrDefault(target, Collections.emptyNavigableSet()).size();
+    }
+
+    /** An entry that is being written counts as parked, because it is neither running nor free to be moved. */
+    QueuedJob.Place placeOf(Entry entry) {
+        if (claimed.contains(entry)) {
+            return QueuedJob.Place.CLAIMED;
+        }
+        return scheduled.contains(entry) ? QueuedJob.Place.SCHEDULED : QueuedJob.Place.PARKED;
     }
 
     List<String> parkedTargets() {

@@ -1,6 +1,7 @@
 package dev.inlay.job.local;
 
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class LocalJobKeys {
     private static final String SEPARATOR = "\0";
     private static final String APP = "app" + SEPARATOR;
     private static final String ACTOR = "actor" + SEPARATOR;
+
+    /** What the keys of background tasks start with. */
+    static final String TASKS = APP + TaskNames.PREFIX;
 
     private LocalJobKeys() {}
 

@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * The {@link JobScheduler} of an application with one instance, which keeps its jobs in a state store. It only delegates, because a
- * released class cannot extend an internal one. Thread-safe.
+ * released class cannot extend an internal one. The runtime calls the delegate itself. Thread-safe.
  */
 @InternalApi
 public final class LocalJobScheduler implements JobScheduler {
@@ -104,5 +104,10 @@ public final class LocalJobScheduler implements JobScheduler {
     @Override
     public Mono<Void> close() {
         return delegate.close();
+    }
+
+    @Override
+    public <T> @Nullable T extension(Class<T> type) {
+        return delegate.extension(type);
     }
 }

@@ -6,9 +6,12 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.job.local.JobTable.Entry;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
@@ -51,16 +54,20 @@ final class LocalJobStore implements JobStore {
     private final LatestWrites<String> writes = new LatestWrites<>(this::write);
     private final LocalFailedTriggers failed;
     private final AtomicBoolean isStorageFailing = new AtomicBoolean();
+    private final Supplier<DocumentStore> newDocuments;
+    private @Nullable DocumentStore documents;
 
     /** @param restored is called when a job is scheduled again because its replacement could not be stored */
     LocalJobStore(
             JobStorage storage,
             StateDocuments failedStorage,
+            Supplier<DocumentStore> newDocuments,
             AppIdentity app,
             LocalLimits limits,
             TimeSource time,
             Runnable restored) {
         this.storage = storage;
+        this.newDocuments = newDocuments;
         this.limits = limits;
         this.messages = new LocalJobMessages(app);
         this.restored = restored;
@@ -72,6 +79,7 @@ final class LocalJobStore implements JobStore {
         return run(() -> {
                     table.clear();
                     failed.clear();
+                    documents = null;
                 })
                 .then(storage.load().collectList())
                 .delayUntil(stored -> failed.load())
@@ -160,9 +168,17 @@ final class LocalJobStore implements JobStore {
             return writes.write(first.key())
                     .doOnError(error -> restore(previous, created))
                     .onErrorMap(error -> StateDocuments.failure("stored", error))
-                    .then(run(isDue ? () -> table.claim(created) : () -> table.schedule(created)))
+                    .then(run(isDue ? () -> enqueueDue(created, first.target()) : () -> table.schedule(created)))
                     .thenReturn(true);
         });
+    }
+
+    private void enqueueDue(Entry entry, String target) {
+        if (JobKeys.isMethodTarget(target)) {
+            table.park(entry, target);
+        } else {
+            table.claim(entry);
+        }
     }
 
     /** Undoes a creation that could not be stored, unless the job has been replaced or deleted since. */
@@ -190,7 +206,10 @@ final class LocalJobStore implements JobStore {
 
     @Override
     public Mono<List<NamedJob>> list(String prefix) {
-        return locked(() -> table.withPrefix(prefix).stream().map(Entry::job).toList())
+        return locked(() -> table.withPrefix(prefix).stream()
+                        .filter(entry -> !entry.key().startsWith(LocalJobKeys.TASKS))
+                        .map(Entry::job)
+                        .toList())
                 .doOnNext(limits::checkList)
                 .map(jobs -> jobs.stream().map(messages::named).toList());
     }
@@ -328,5 +347,53 @@ final class LocalJobStore implements JobStore {
     @Override
     public FailedTriggerStore failedTriggers() {
         return failed;
+    }
+
+    @Override
+    public Mono<QueuedJob> find(String key) {
+        return this.<QueuedJob>locked(() -> {
+            Entry entry = table.get(key);
+            return entry == null
+                    ? null
+                    : new QueuedJob(
+                            messages.trigger(key, entry.generation(), entry.progress()),
+                            table.placeOf(entry),
+                            entry.progress().at());
+        });
+    }
+
+    @Override
+    public Mono<Boolean> reschedule(Trigger trigger, Instant due) {
+        Progress before = trigger.progress();
+        Progress after = new Progress(before.created(), due, before.triggered(), before.failures());
+        return this.<Boolean>locked(() -> {
+                    Entry entry = table.get(trigger.key());
+                    if (entry == null
+                            || entry.generation() != trigger.generation()
+                            || !entry.progress().progress().equals(before)
+                            || table.placeOf(entry) != QueuedJob.Place.SCHEDULED) {
+                        return false;
+                    }
+                    table.update(entry, JobProgress.of(entry.job(), new NextAttempt(after, due)));
+                    table.schedule(entry);
+                    return true;
+                })
+                .delayUntil(isChanged -> isChanged ? logFailure(writes.write(trigger.key())) : Mono.empty());
+    }
+
+    @Override
+    public Mono<Long> countParked(String target) {
+        return locked(() -> table.countParked(target));
+    }
+
+    /** Created on demand, so that an application without jobs does not read them. */
+    @Override
+    public DocumentStore documents() {
+        synchronized (table) {
+            if (documents == null) {
+                documents = newDocuments.get();
+            }
+            return documents;
+        }
     }
 }

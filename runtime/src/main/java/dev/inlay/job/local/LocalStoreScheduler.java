@@ -38,13 +38,15 @@ final class LocalStoreScheduler extends StoreJobScheduler {
     /** @param zone the time zone of cron expressions that do not name one */
     static LocalStoreScheduler of(ActorStore store, AppIdentity app, TimeSource time, ZoneId zone, LocalLimits limits) {
         StateDocuments failed = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-failed");
-        return new LocalStoreScheduler(new StateJobStorage(store, app), failed, app, time, zone, limits);
+        StateDocuments documents = new StateDocuments(store, app.appId() + "||dapr.internal.jobs-documents");
+        return new LocalStoreScheduler(new StateJobStorage(store, app), failed, documents, app, time, zone, limits);
     }
 
-    /** A scheduler that keeps its failed triggers in memory only. */
+    /** A scheduler that keeps its failed triggers and documents in memory only. */
     LocalStoreScheduler(JobStorage storage, TimeSource time, ZoneId zone) {
         this(
                 storage,
+                new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
                 new StateDocuments(new ActorStore(ComponentLookup.none(), null), ""),
                 new AppIdentity("local", ""),
                 time,
@@ -55,13 +57,21 @@ final class LocalStoreScheduler extends StoreJobScheduler {
     private LocalStoreScheduler(
             JobStorage storage,
             StateDocuments failed,
+            StateDocuments documents,
             AppIdentity app,
             TimeSource time,
             ZoneId zone,
             LocalLimits limits) {
         // The runtime has waited for jobs and turns before it closes the scheduler.
         super(app, Duration.ZERO, time);
-        this.store = new LocalJobStore(storage, failed, app, limits, time, this::jobsChanged);
+        this.store = new LocalJobStore(
+                storage,
+                failed,
+                () -> new LocalDocuments(documents, limits.inProgress(), time),
+                app,
+                limits,
+                time,
+                this::jobsChanged);
         this.zone = zone;
         this.limits = limits;
         this.opened = Mono.defer(store::open).<JobStore>thenReturn(store).cacheInvalidateIf(done -> false);
@@ -120,7 +130,7 @@ final class LocalStoreScheduler extends StoreJobScheduler {
 
     @Override
     public Mono<Void> reload() {
-        return call(jobs -> store.open().doOnTerminate(this::jobsChanged));
+        return call(jobs -> store.open().then(Mono.defer(this::reloadPauses)).doOnTerminate(this::jobsChanged));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.inlay.job.remote;
 
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.trigger.Attempt;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.SchedulerGrpc;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
@@ -91,6 +92,7 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     public void onNext(WatchJobsResponse message) {
         // Only the job stays in memory during the delivery, not its message.
         DueJob job = SchedulerMessages.dueJob(message);
+        Attempt attempt = ExtraFields.attemptOf(message);
         Delivery delivery = new Delivery(
                 message.getId(), job.key(), message.getSerializedSize(), ExtraFields.isLastAttempt(message));
         synchronized (this) {
@@ -105,6 +107,7 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
             requestIfRoom();
         }
         handlers.trigger(job)
+                .contextWrite(context -> attempt == null ? context : context.put(Attempt.class, attempt))
                 .subscribe(
                         accepted -> ended(delivery, accepted ? Outcome.SUCCEEDED : null),
                         error -> failed(delivery, Outcome.of(error)));
@@ -118,9 +121,10 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     }
 
     private void failed(Delivery delivery, Outcome outcome) {
+        Outcome.RetryDecision retry = outcome.retry();
         if (!outcome.isAttempt()) {
             log.undelivered(delivery.key(), outcome);
-        } else if (delivery.isLastAttempt() && !outcome.isDelivered()) {
+        } else if ((retry == null ? delivery.isLastAttempt() : retry.delay() == null) && !outcome.isDelivered()) {
             handlers.triggerFailed(delivery.key());
             TriggerLog.usedUp(TriggerLog.nameOf(delivery.key()), outcome);
         }

@@ -9,6 +9,9 @@ import dev.inlay.health.Readiness;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.peer.GoStatus;
 import dev.inlay.protocol.internal.scheduler.DeleteByMetadataRequest;
 import dev.inlay.protocol.internal.scheduler.DeleteByNamePrefixRequest;
@@ -90,6 +93,8 @@ public final class RemoteJobScheduler implements JobScheduler {
     private final AtomicInteger calls = new AtomicInteger();
     private volatile List<SchedulerHost> hosts = List.of();
     private Consumer<List<ManagedChannel>> channelListener = channels -> {};
+
+    private List<MethodOffer> methods = List.of();
 
     /** What the streams accept; null for nothing. */
     private @Nullable WatchJobsRequest accepted;
@@ -311,6 +316,21 @@ public final class RemoteJobScheduler implements JobScheduler {
         return new RemoteFailedTriggers(messages.app(), this::call);
     }
 
+    @Override
+    public <T> @Nullable T extension(Class<T> type) {
+        if (type == JobControl.class) {
+            return type.cast(new RemoteJobControl(messages.app(), this::call));
+        }
+        return type == MethodOffer.Receiver.class
+                ? type.cast((MethodOffer.Receiver) this::offer)
+                : JobScheduler.super.extension(type);
+    }
+
+    private synchronized void offer(List<MethodOffer> offered) {
+        methods = offered;
+        updateStreams();
+    }
+
     // What is accepted and the streams change together: a job that arrives for nobody gets no result until its stream
     // ends.
 
@@ -339,9 +359,12 @@ public final class RemoteJobScheduler implements JobScheduler {
 
     private synchronized void updateStreams() {
         WatchJobsRequest next = messages.initial(handlers);
+        if (next != null && handlers.acceptsJobs() && !methods.isEmpty()) {
+            next = ExtraFields.withMethods(next, methods);
+        }
         if (!Objects.equals(next, accepted)) {
             accepted = next;
-            hosts.forEach(host -> host.watch(next));
+            hosts.forEach(host -> host.watch(accepted));
         }
     }
 

@@ -25,7 +25,17 @@ final class JobScript {
     /** @param keyOf gives the key of each structure */
     JobScript(ComponentLink link, Function<String, String> keyOf) {
         this.link = link;
-        this.keys = Stream.of("jobs", "data", "names", "queues", "sizes", "replicas", "runs")
+        this.keys = Stream.of(
+                        "jobs",
+                        "data",
+                        "names",
+                        "queues",
+                        "sizes",
+                        "replicas",
+                        "runs",
+                        "documents",
+                        "document-names",
+                        "document-expiries")
                 .map(keyOf)
                 .toList();
     }

@@ -4,12 +4,17 @@ import com.google.protobuf.Any;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
@@ -114,11 +119,12 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
+        String ofDue = JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.target()) : "";
         List<Object> arguments = new ArrayList<>(List.of(
                 first.key(),
                 JobEncoding.time(first.progress().due()),
                 JobEncoding.body(first, data),
-                isDue,
+                isDue ? ofDue : QueueNames.SCHEDULED,
                 overwrite));
         if (data != null) {
             arguments.add(data.toByteArray());
@@ -138,7 +144,8 @@ final class RedisJobStore implements JobStore {
     public Mono<List<NamedJob>> list(String prefix) {
         return Mono.defer(() -> {
             AtomicLong bytes = new AtomicLong();
-            return script.jobs("list", "", prefix, ALL, ALL)
+            return Flux.fromIterable(KeyRange.withoutTasks(prefix))
+                    .concatMap(range -> script.jobs("between", "", range.from(), range.to(), ALL))
                     .<NamedJob>handle((stored, sink) -> {
                         if (bytes.addAndGet(stored.bytes()) > ListTooLongException.MAX_BYTES) {
                             sink.error(new ListTooLongException());
@@ -183,7 +190,8 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<List<Trigger>> claimParked(String target, int limit) {
-        return script.call("claimParked", target, limit).map(reply -> triggers(StoredJob.allOf(reply)));
+        return script.call("claimParked", QueueNames.parked(target), limit)
+                .map(reply -> triggers(StoredJob.allOf(reply)));
     }
 
     private static List<Trigger> triggers(List<StoredJob> claimed) {
@@ -216,7 +224,7 @@ final class RedisJobStore implements JobStore {
 
     @Override
     public Mono<Void> park(Trigger trigger) {
-        return script.call("park", trigger.key(), JobEncoding.identity(trigger), trigger.target())
+        return script.call("park", trigger.key(), JobEncoding.identity(trigger), QueueNames.parked(trigger.target()))
                 .then();
     }
 
@@ -289,5 +297,30 @@ final class RedisJobStore implements JobStore {
     @Override
     public FailedTriggerStore failedTriggers() {
         return failed;
+    }
+
+    @Override
+    public Mono<QueuedJob> find(String key) {
+        return script.call("find", key).filter(ScriptReply::hasNext).map(reply -> {
+            QueuedJob.Place place = QueueNames.placeOf(reply.text());
+            StoredJob job = StoredJob.allOf(reply).get(0);
+            return new QueuedJob(job.trigger(), place, JobEncoding.time(job.at()));
+        });
+    }
+
+    @Override
+    public Mono<Boolean> reschedule(Trigger trigger, Instant due) {
+        return script.call("reschedule", trigger.key(), JobEncoding.identity(trigger), JobEncoding.time(due))
+                .map(ScriptReply::flag);
+    }
+
+    @Override
+    public Mono<Long> countParked(String target) {
+        return script.call("count", QueueNames.parked(target)).map(ScriptReply::number);
+    }
+
+    @Override
+    public DocumentStore documents() {
+        return new RedisJobDocuments(script);
     }
 }

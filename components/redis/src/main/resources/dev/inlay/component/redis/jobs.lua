@@ -6,14 +6,17 @@
 --       sizes     a hash of the bytes in each queue of failed triggers
 --       replicas  a hash. By id: run, renewals, address
 --       runs      a hash: 'last', the latest run, and for each registered one the number of its writes
--- All scores are 0, so the sets are ordered by bytes; no text in UTF-8 has the byte 255.
+--       documents, document-names, document-expiries
+--                 a hash of the documents (see DocumentStore), a sorted set of their keys, and one with their expiries as scores
+-- All other scores are 0, so the sets are ordered by bytes; no text in UTF-8 has the byte 255.
 -- ARGV: the name of an operation, the caller's run, the highest number of writes that it has seen, the arguments of the operation.
 -- Returns a list of strings: the number of writes or -1, and the result.
-local jobs, data, names, queues, sizes, replicas, runs = unpack(KEYS)
+local jobs, data, names, queues, sizes, replicas, runs, documents, documentNames, expiries = unpack(KEYS)
 local run, seen = ARGV[2], tonumber(ARGV[3])
 
 local END = '\255'
 local SCHEDULED, OWN, PARKED, FAILED = 'scheduled', 'replica:' .. run, 'target:', 'failed:'
+local PARKED_FOR_METHOD = 'replica:method:'
 local PAGE, PAGE_BYTES = 250, 1024 * 1024
 
 -- Before Redis 5, a script must ask for this to write after reading the clock.
@@ -151,7 +154,7 @@ end
 local function abandoned()
   local found = {}
   for _, queue in ipairs(queuesOf('replica:')) do
-    if redis.call('HEXISTS', runs, queue:sub(9)) == 0 then found[#found + 1] = queue end
+    if queue:find('^replica:%d') and redis.call('HEXISTS', runs, queue:sub(9)) == 0 then found[#found + 1] = queue end
   end
   return found
 end
@@ -199,11 +202,12 @@ end
 
 -- Reading and writing
 
-function operations.create(key, at, body, isDue, overwrite, content)
+-- Without the name of a queue, the caller claims the job.
+function operations.create(key, at, body, queue, overwrite, content)
   local replaced = find(key)
   if replaced and overwrite == 'false' then return add(0) end
-  store({key = key, queue = isDue == 'true' and OWN or SCHEDULED, at = at, body = body}, content, replaced)
-  if isDue == 'true' then countWrite() end
+  store({key = key, queue = queue == '' and OWN or queue, at = at, body = body}, content, replaced)
+  if queue == '' then countWrite() end
   add(1)
 end
 
@@ -218,6 +222,18 @@ local function describer(dataBytes) return function(job) describe(job, tonumber(
 function operations.get(key, dataBytes)
   local job = find(key)
   if job then describe(job, tonumber(dataBytes)) end
+end
+
+function operations.find(key)
+  local job = find(key)
+  if job then
+    add(job.queue)
+    describe(job, 0)
+  end
+end
+
+function operations.between(cursor, from, to, dataBytes)
+  page({set = names, from = '[' .. from, to = '(' .. to}, cursor, PAGE, describer(dataBytes))
 end
 
 function operations.list(cursor, prefix, limit, dataBytes) page(named(prefix), cursor, limit, describer(dataBytes)) end
@@ -255,19 +271,25 @@ function operations.claimDue(now, limit)
   reply[2] = (first(queues, all.from, all.to, 1)[1] or ''):sub(#SCHEDULED + 2, #SCHEDULED + 17)
 end
 
-function operations.claimParked(target, limit)
-  if isRegistered() then claim(queued(PARKED .. target), limit) end
+function operations.claimParked(queue, limit)
+  if isRegistered() then claim(queued(queue), limit) end
 end
 
 function operations.claimed(cursor) page(queued(OWN), cursor, PAGE, describer(0)) end
 
 function operations.parkedTargets()
   for _, queue in ipairs(queuesOf(PARKED)) do add(queue:sub(#PARKED + 1)) end
+  for _, queue in ipairs(queuesOf(PARKED_FOR_METHOD)) do add(queue:sub(#PARKED_FOR_METHOD + 1)) end
 end
 
-function operations.park(key, identity, target)
+function operations.count(queue)
+  local range = queued(queue)
+  add(redis.call('ZLEXCOUNT', queues, range.from, range.to))
+end
+
+function operations.park(key, identity, queue)
   local job = claimed(key, identity)
-  if job then move(job, PARKED .. target) end
+  if job then move(job, queue) end
   countWrite()
 end
 
@@ -291,6 +313,13 @@ function operations.finish(key, identity, at, progress)
   local job = claimed(key, identity)
   if job then finish(job, at, progress) end
   countWrite()
+end
+
+function operations.reschedule(key, identity, due)
+  local job = find(key)
+  if not job or job.queue ~= SCHEDULED or job.body:sub(1, 32) ~= identity then return add(0) end
+  finish(job, due, identity .. due)
+  add(1)
 end
 
 -- Failed triggers. Their times are inverted, so the newest is the first.
@@ -359,6 +388,37 @@ function operations.trim(prefix, tooOld, maxCount, maxBytes)
   end
   add(deleted, 0)
 end
+
+-- Documents
+
+function operations.readDocuments(from, to, limit)
+  for _, key in ipairs(first(documentNames, '[' .. from, '(' .. to, limit)) do
+    local content = redis.call('HGET', documents, key)
+    if content then add(key, content) end
+  end
+end
+
+function operations.writeDocument(key, content, expiry, expected)
+  if expected and (redis.call('HGET', documents, key) or '') ~= expected then return add(0) end
+  redis.call('HSET', documents, key, content)
+  redis.call('ZADD', documentNames, 0, key)
+  redis.call('ZADD', expiries, expiry, key)
+  add(1)
+end
+
+-- The result is whether more may follow.
+local function deleteDocuments(keys)
+  for _, key in ipairs(keys) do
+    redis.call('HDEL', documents, key)
+    redis.call('ZREM', documentNames, key)
+    redis.call('ZREM', expiries, key)
+  end
+  add(#keys == PAGE and 1 or 0)
+end
+
+function operations.deleteDocuments(from, to) deleteDocuments(first(documentNames, '[' .. from, '(' .. to, PAGE)) end
+
+function operations.expireDocuments(now) deleteDocuments(redis.call('ZRANGEBYSCORE', expiries, '-inf', now, 'LIMIT', 0, PAGE)) end
 
 operations[ARGV[1]](unpack(ARGV, 4))
 return reply

@@ -3,11 +3,15 @@ package dev.inlay.controlplane.scheduler.store;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.sql.SQLException;
@@ -15,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,6 +39,7 @@ public final class InMemoryJobs {
     private final SortedMap<String, Row> rows = new TreeMap<>();
     private final SortedMap<String, Replica> replicas = new TreeMap<>();
     private final Consumer<Trigger> finished;
+    private final SortedMap<String, Map.Entry<String, Instant>> contents = new TreeMap<>();
     private long runs;
 
     public InMemoryJobs() {
@@ -157,7 +163,14 @@ public final class InMemoryJobs {
                 if (!overwrite && rows.containsKey(first.key())) {
                     return false;
                 }
-                rows.put(first.key(), new Row(first, first.progress().due(), isDue ? own() : SCHEDULED, data));
+                String ofDue = JobKeys.isMethodTarget(first.target()) ? TARGET + first.target() : own();
+                rows.put(
+                        first.key(),
+                        new Row(
+                                first.withTarget(JobKeys.target(first.job().getMetadata())),
+                                first.progress().due(),
+                                isDue ? ofDue : SCHEDULED,
+                                data));
                 return true;
             });
         }
@@ -182,8 +195,10 @@ public final class InMemoryJobs {
 
         @Override
         public Mono<List<NamedJob>> list(String prefix) {
-            return call(
-                    () -> range(prefix).values().stream().map(this::complete).toList());
+            return call(() -> KeyRange.withoutTasks(prefix).stream()
+                    .flatMap(range -> rows.subMap(range.from(), range.to()).values().stream())
+                    .map(this::complete)
+                    .toList());
         }
 
         @Override
@@ -307,6 +322,80 @@ public final class InMemoryJobs {
         @Override
         public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
             return finish(trigger, next);
+        }
+
+        @Override
+        public Mono<QueuedJob> find(String key) {
+            return call(() -> rows.get(key))
+                    .map(row -> new QueuedJob(row.trigger(), QueueNames.placeOf(row.queue()), row.dueAt()));
+        }
+
+        @Override
+        public Mono<Boolean> reschedule(Trigger trigger, Instant due) {
+            return call(() -> {
+                Row row = rows.get(trigger.key());
+                if (row == null
+                        || !row.queue().equals(SCHEDULED)
+                        || !row.trigger().attempt().equals(trigger.attempt())) {
+                    return false;
+                }
+                Progress old = trigger.progress();
+                rows.put(
+                        trigger.key(),
+                        new Row(
+                                with(trigger, new Progress(old.created(), due, old.triggered(), old.failures())),
+                                due,
+                                SCHEDULED,
+                                row.data()));
+                return true;
+            });
+        }
+
+        @Override
+        public Mono<Long> countParked(String target) {
+            return call(() -> (long) queue(TARGET + target).size());
+        }
+
+        @Override
+        public DocumentStore documents() {
+            return new StoredDocuments();
+        }
+
+        private final class StoredDocuments implements DocumentStore {
+
+            @Override
+            public Mono<List<Document>> read(KeyRange range, int limit) {
+                return call(() -> contents.subMap(range.from(), range.to()).entrySet().stream()
+                        .limit(limit)
+                        .map(each -> new Document(each.getKey(), each.getValue().getKey()))
+                        .toList());
+            }
+
+            @Override
+            public Mono<Boolean> write(String key, @Nullable String expected, String content, Instant expiry) {
+                return call(() -> {
+                    if (expected != null
+                            && !expected.equals(
+                                    contents.containsKey(key)
+                                            ? contents.get(key).getKey()
+                                            : "")) {
+                        return false;
+                    }
+                    contents.put(key, Map.entry(content, expiry));
+                    return true;
+                });
+            }
+
+            @Override
+            public Mono<Void> delete(KeyRange range) {
+                return run(() -> contents.subMap(range.from(), range.to()).clear());
+            }
+
+            @Override
+            public Mono<Void> expire(Instant now) {
+                return run(() ->
+                        contents.values().removeIf(each -> !each.getValue().isAfter(now)));
+            }
         }
 
         private static Trigger with(Trigger trigger, Progress progress) {

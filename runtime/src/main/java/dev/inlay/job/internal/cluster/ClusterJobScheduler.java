@@ -7,6 +7,7 @@ import dev.inlay.job.internal.delivery.JobCreation;
 import dev.inlay.job.internal.embedded.EmbeddedTriggers;
 import dev.inlay.job.internal.embedded.StoreJobScheduler;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
@@ -146,7 +147,11 @@ public final class ClusterJobScheduler extends StoreJobScheduler {
                 .collectList()
                 .delayUntil(found -> target instanceof JobTarget.Actor || found.isEmpty()
                         ? Mono.empty()
-                        : call(jobs -> jobs.scan(prefix(target), found.size()).doOnNext(due -> remember(found, due))))
+                        : call(jobs -> Flux.fromIterable(KeyRange.withoutTasks(prefix(target)))
+                                .concatMap(range -> jobs.scan(range.from(), found.size()))
+                                .concatMapIterable(page -> page)
+                                .collectList()
+                                .doOnNext(due -> remember(found, due))))
                 .flatMapIterable(found -> found);
     }
 

@@ -59,7 +59,11 @@ final class ClusterReplica extends EmbeddedTriggers {
         String failed = JobKeys.failedOf(app.namespaceOrDefault(), app.appId());
         trims.update(Flux.interval(lease, TRIM_INTERVAL, time.uncontrolled().scheduler())
                 .onBackpressureDrop()
-                .concatMap(tick -> store.failedTriggers().trim(failed, Retention.PER_APPLICATION, time.now()), 0)
+                .concatMap(
+                        tick -> store.failedTriggers()
+                                .trim(failed, Retention.PER_APPLICATION, time.now())
+                                .then(store.documents().expire(time.now()).onErrorComplete()),
+                        0)
                 .subscribe());
     }
 

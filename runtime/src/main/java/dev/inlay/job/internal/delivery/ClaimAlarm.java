@@ -38,6 +38,10 @@ final class ClaimAlarm {
     /** Rings now. */
     void start() {
         isRunning = true;
+        wakeNow();
+    }
+
+    void wakeNow() {
         wakeAt(time.now());
     }
 

@@ -7,6 +7,7 @@ import dev.inlay.job.internal.delivery.Effect.Finish;
 import dev.inlay.job.internal.delivery.Effect.Park;
 import dev.inlay.job.internal.delivery.Effect.Send;
 import dev.inlay.job.internal.delivery.Effect.Throttled;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
 import java.time.Instant;
@@ -56,6 +57,7 @@ public final class Dispatcher {
         private final long id;
         private Subscription subscription;
         private final Map<Long, Delivery> running = new LinkedHashMap<>();
+        private final Map<String, Integer> runningByTarget = new HashMap<>();
         private long lastDelivery;
 
         Stream(long id, Subscription subscription) {
@@ -70,6 +72,15 @@ public final class Dispatcher {
         Delivery start(Trigger trigger, Instant now, Set<Long> declinedBy) {
             Delivery delivery = new Delivery(id, ++lastDelivery, trigger, now, declinedBy);
             running.put(delivery.id(), delivery);
+            runningByTarget.merge(trigger.target(), 1, Integer::sum);
+            return delivery;
+        }
+
+        @Nullable Delivery end(long deliveryId) {
+            Delivery delivery = running.remove(deliveryId);
+            if (delivery != null) {
+                runningByTarget.merge(delivery.trigger().target(), -1, Integer::sum);
+            }
             return delivery;
         }
     }
@@ -91,7 +102,21 @@ public final class Dispatcher {
 
         Stream nextStream() {
             next = next < streams.size() ? next : 0;
-            return streams.get(next++);
+            Stream chosen = streams.get(next++);
+            if (streams.size() == 1 || !JobKeys.isMethodTarget(name)) {
+                return chosen;
+            }
+            // An instance runs only a few jobs of a method at a time, so in turn they could wait there while another
+            // one is idle.
+            Map<Long, Integer> load = new HashMap<>();
+            streams.forEach(stream ->
+                    load.merge(stream.instance(), stream.runningByTarget.getOrDefault(name, 0), Integer::sum));
+            for (Stream other : streams) {
+                if (load.getOrDefault(other.instance(), 0) < load.getOrDefault(chosen.instance(), 0)) {
+                    chosen = other;
+                }
+            }
+            return chosen;
         }
     }
 
@@ -228,7 +253,7 @@ public final class Dispatcher {
         if (candidates.isEmpty()) {
             return null;
         }
-        decliner.running.remove(id);
+        decliner.end(id);
         // By the id, so that the instances with the handler share the work.
         Stream next = candidates.get(Math.floorMod(id, candidates.size()));
         return next.start(declined.trigger(), time.now(), declinedBy);
@@ -262,6 +287,7 @@ public final class Dispatcher {
         for (Stream stream : streams.values()) {
             stream.running.values().forEach(delivery -> end(delivery.trigger()));
             stream.running.clear();
+            stream.runningByTarget.clear();
         }
         targets.values().forEach(target -> target.queue.clear());
     }
@@ -306,6 +332,19 @@ public final class Dispatcher {
         return targets.values().stream().mapToInt(target -> target.queue.size()).sum();
     }
 
+    /** The same for one target. */
+    int claimed(String name) {
+        Target target = targets.get(name);
+        return target == null ? 0 : target.queue.size();
+    }
+
+    /** What each instance accepts. */
+    Collection<Subscription> subscriptions() {
+        Map<Long, Subscription> latest = new LinkedHashMap<>();
+        streams.values().forEach(stream -> latest.put(stream.instance(), stream.subscription));
+        return latest.values();
+    }
+
     /** Whether a trigger waits for a limit or a throttle. */
     boolean hasWaiting() {
         return targets.values().stream().anyMatch(target -> target.queue.hasWaiting());
@@ -321,7 +360,7 @@ public final class Dispatcher {
 
     private @Nullable Delivery remove(long id, long deliveryId) {
         Stream stream = streams.get(id);
-        Delivery delivery = stream == null ? null : stream.running.remove(deliveryId);
+        Delivery delivery = stream == null ? null : stream.end(deliveryId);
         if (delivery != null) {
             end(delivery.trigger());
         }
@@ -385,7 +424,7 @@ public final class Dispatcher {
             for (Limit limit : stream.subscription.limits()) {
                 if (limit.target().equals(target.name)) {
                     if (limit.concurrencyKey().isEmpty()) {
-                        all = ownShare(limit.max());
+                        all = limit.isShared() ? ownShare(limit.max()) : limit.max();
                     } else {
                         byKey.put(limit.concurrencyKey(), ownShare(limit.max()));
                     }

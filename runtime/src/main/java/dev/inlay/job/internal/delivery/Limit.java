@@ -5,5 +5,11 @@ package dev.inlay.job.internal.delivery;
  *
  * @param target the actor type, see {@link dev.inlay.job.internal.trigger.JobKeys#actorTarget}
  * @param concurrencyKey only counts triggers with this concurrency key; empty to count all
+ * @param isShared false for a limit of each scheduler
  */
-public record Limit(String target, String concurrencyKey, int max) {}
+public record Limit(String target, String concurrencyKey, int max, boolean isShared) {
+
+    public Limit(String target, String concurrencyKey, int max) {
+        this(target, concurrencyKey, max, true);
+    }
+}

@@ -3,7 +3,6 @@ package dev.inlay.job.internal.delivery;
 import com.google.protobuf.Any;
 import dev.inlay.job.internal.store.JobStore;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,16 +14,16 @@ final class Outboxes {
     private final Dispatcher dispatcher;
     private final LoopThread thread;
     private final SendBudget budget;
-    private final Consumer<List<Effect>> apply;
+    private final Consumer<Delivery> drop;
     private final Map<Long, Outbox> byStream = new HashMap<>();
 
     /** @param sentBytes the memory for data that are being sent */
-    Outboxes(JobStore store, Dispatcher dispatcher, LoopThread thread, long sentBytes, Consumer<List<Effect>> apply) {
+    Outboxes(JobStore store, Dispatcher dispatcher, LoopThread thread, long sentBytes, Consumer<Delivery> drop) {
         this.store = store;
         this.dispatcher = dispatcher;
         this.thread = thread;
         this.budget = new SendBudget(sentBytes);
-        this.apply = apply;
+        this.drop = drop;
     }
 
     void open(long stream, Outlet outlet) {
@@ -36,7 +35,7 @@ final class Outboxes {
 
     private void send(Outlet outlet, Delivery delivery, Optional<Any> data) {
         if (data.isEmpty()) {
-            apply.accept(dispatcher.drop(delivery));
+            drop.accept(delivery);
         } else if (dispatcher.isRunning(delivery)) {
             outlet.send(delivery, data.get());
         }

@@ -1,11 +1,13 @@
 package dev.inlay.job.internal.delivery;
 
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** Claims parked triggers when their targets are accepted again, one batch at a time. Belongs to the {@link LoopThread}. */
 final class ParkedClaims {
@@ -15,18 +17,26 @@ final class ParkedClaims {
     private final LostClaims lostClaims;
     private final ClaimAlarm alarm;
     private final LoopThread thread;
-    private final Consumer<List<Trigger>> dispatch;
+    private final MethodQueues methods;
+    private final RemovedMethods removed;
+    private final BiConsumer<List<Trigger>, String> dispatch;
+    private final Set<String> rerouted = new HashSet<>();
     private final Set<String> targets = new LinkedHashSet<>();
     private boolean isClaiming;
     private boolean isPolling;
 
+    /** @param dispatch gets the triggers, and the target for which they were parked */
     ParkedClaims(
             JobStore store,
             Dispatcher dispatcher,
             LostClaims lostClaims,
             ClaimAlarm alarm,
             LoopThread thread,
-            Consumer<List<Trigger>> dispatch) {
+            MethodQueues methods,
+            RemovedMethods removed,
+            BiConsumer<List<Trigger>, String> dispatch) {
+        this.methods = methods;
+        this.removed = removed;
         this.store = store;
         this.dispatcher = dispatcher;
         this.lostClaims = lostClaims;
@@ -49,12 +59,22 @@ final class ParkedClaims {
         store.parkedTargets()
                 .doOnTerminate(() -> thread.execute(() -> isPolling = false))
                 .subscribe(
-                        found -> thread.execute(() -> found.forEach(this::claimIfAccepted)),
+                        found -> thread.execute(() -> polled(found)),
                         error -> LoopThread.LOG.debug("Parked triggers cannot be read, trying again", error));
     }
 
+    private void polled(List<String> found) {
+        found.forEach(this::claimIfAccepted);
+        removed.check(found.stream().filter(JobKeys::isMethodTarget).toList(), target -> {
+            rerouted.add(target);
+            claim(target);
+        });
+    }
+
     void claimIfAccepted(String target) {
-        if (dispatcher.accepts(target)) {
+        if (JobKeys.isMethodTarget(target)) {
+            methods.backlogGrew(target);
+        } else if (dispatcher.accepts(target)) {
             claim(target);
         }
     }
@@ -66,17 +86,35 @@ final class ParkedClaims {
 
     /** Must be called again after the start, and after a search for lost claims. */
     void claimNext() {
-        if (isClaiming || lostClaims.isUnsettled() || !alarm.isRunning() || targets.isEmpty()) {
-            return;
+        while (!isClaiming && !lostClaims.isUnsettled() && alarm.isRunning() && !targets.isEmpty()) {
+            String target = targets.iterator().next();
+            targets.remove(target);
+            boolean isMetered = JobKeys.isMethodTarget(target) && !rerouted.remove(target);
+            int limit = isMetered ? methods.beginClaim(target) : DueClaims.BATCH;
+            if (limit > 0) {
+                claimBatch(target, limit, isMetered);
+            }
         }
-        String target = targets.iterator().next();
-        targets.remove(target);
+    }
+
+    /** @param isMetered whether {@link MethodQueues} has chosen the limit */
+    private void claimBatch(String target, int limit, boolean isMetered) {
         isClaiming = true;
-        thread.read(store.claimParked(target, DueClaims.BATCH).doOnError(lostClaims::check), triggers -> {
-            isClaiming = false;
-            dispatch.accept(triggers);
-            if (triggers.size() == DueClaims.BATCH && dispatcher.accepts(target)) {
+        thread.read(store.claimParked(target, limit).doOnError(lostClaims::check), triggers -> {
+            if (isMetered) {
+                methods.endClaim(target, triggers.size());
+            }
+            dispatch.accept(triggers, target);
+            if (isMetered) {
+                methods.refill(target);
+            } else if (triggers.size() == limit && dispatcher.accepts(target)) {
                 targets.add(target);
+            }
+            isClaiming = false;
+            if (lostClaims.isSearchDue()) {
+                // Under a lasting backlog, one claim follows the other and would leave no turn to the search.
+                lostClaims.suspect();
+                alarm.wakeNow();
             }
             claimNext();
         });

@@ -1,6 +1,10 @@
 package dev.inlay.job.internal.delivery;
 
+import dev.inlay.job.internal.trigger.JobKeys;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -9,16 +13,39 @@ import java.util.Set;
  * @param targets the targets whose jobs it accepts
  * @param limits apply to all applications as long as the stream is open
  * @param instance the same random number for all streams of one instance; 0 if that is not known
+ * @param methods the job methods of the instance, by their targets
  */
-public record Subscription(Set<String> targets, List<Limit> limits, long instance) {
+public record Subscription(Set<String> targets, List<Limit> limits, long instance, Map<String, MethodOffer> methods) {
 
     public Subscription {
         targets = Set.copyOf(targets);
         limits = List.copyOf(limits);
+        methods = Map.copyOf(methods);
+    }
+
+    public Subscription(Set<String> targets, List<Limit> limits, long instance) {
+        this(targets, limits, instance, Map.of());
     }
 
     /** For the only stream of an instance. */
     public Subscription(Set<String> targets, List<Limit> limits) {
         this(targets, limits, 0);
+    }
+
+    /** Adds the methods of an application, if its jobs are accepted. */
+    public Subscription withMethods(String appTarget, List<MethodOffer> offers) {
+        if (!targets.contains(appTarget)) {
+            return this;
+        }
+        Set<String> accepted = new HashSet<>(targets);
+        Map<String, MethodOffer> byTarget = new HashMap<>();
+        for (MethodOffer offer : offers) {
+            String target = JobKeys.methodTarget(appTarget, offer.name());
+            byTarget.put(target, offer);
+            if (offer.capacity() > 0) {
+                accepted.add(target);
+            }
+        }
+        return new Subscription(accepted, limits, instance, byTarget);
     }
 }

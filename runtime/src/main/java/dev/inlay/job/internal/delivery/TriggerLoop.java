@@ -3,11 +3,13 @@ package dev.inlay.job.internal.delivery;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +40,10 @@ public final class TriggerLoop {
     private final Dispatcher dispatcher;
     private final LostClaims lostClaims;
     private final ClaimAlarm alarm;
+    private final Pauses pauses;
+    private final Permits permits;
+    private final MethodQueues methods;
+    private final RemovedMethods removed;
     private final ParkedClaims parked;
     private final DueClaims due;
     private final Outboxes outboxes;
@@ -68,9 +74,14 @@ public final class TriggerLoop {
         this.dispatcher = new Dispatcher(claimedBytes, time);
         this.lostClaims = new LostClaims(time);
         this.alarm = new ClaimAlarm(thread, time, this::claimDue);
-        this.parked = new ParkedClaims(store, dispatcher, lostClaims, alarm, thread, this::dispatch);
-        this.due = new DueClaims(store, dispatcher, lostClaims, parked, alarm, thread, time, this::dispatch);
-        this.outboxes = new Outboxes(store, dispatcher, thread, sentBytes, this::apply);
+        this.pauses = new Pauses(store, this::pausesChanged, time);
+        this.permits = new Permits(store, thread);
+        this.methods = new MethodQueues(dispatcher, pauses, permits, time, this::claimParked);
+        this.removed = new RemovedMethods(store, dispatcher, methods, thread, time);
+        this.parked = new ParkedClaims(store, dispatcher, lostClaims, alarm, thread, methods, removed, this::dispatch);
+        this.due = new DueClaims(
+                store, dispatcher, lostClaims, parked, alarm, thread, time, claimed -> dispatch(claimed, ""));
+        this.outboxes = new Outboxes(store, dispatcher, thread, sentBytes, this::drop);
         this.results = new TriggerResults(store, times, listener, lostClaims, alarm, thread, time, this::afterChange);
     }
 
@@ -101,14 +112,14 @@ public final class TriggerLoop {
 
         /** The application accepts other targets from now on. The results of its running triggers still count. */
         public void change(Subscription subscription) {
-            thread.execute(() -> apply(dispatcher.change(id, subscription)));
+            thread.execute(() -> streamsChanged(dispatcher.change(id, subscription)));
         }
 
         /** The stream has ended. Its triggers are delivered again. Can be called again. */
         public void close() {
             thread.execute(() -> {
                 if (outboxes.close(id)) {
-                    apply(dispatcher.disconnect(id));
+                    streamsChanged(dispatcher.disconnect(id));
                 }
             });
         }
@@ -116,7 +127,7 @@ public final class TriggerLoop {
 
     /** Starts to claim due jobs. The replica must have joined. */
     public void start() {
-        thread.execute(() -> {
+        thread.read(pauses.reload().thenReturn(true), loaded -> {
             if (!isStopping) {
                 lostClaims.start();
                 alarm.start();
@@ -152,7 +163,12 @@ public final class TriggerLoop {
     public Mono<Boolean> create(Trigger first, @Nullable Any data, boolean overwrite) {
         return Mono.defer(() -> {
             Instant at = first.progress().due();
-            if (isStopping || at.isAfter(time.now())) {
+            Trigger routed = methods.route(first);
+            boolean isDue = !at.isAfter(time.now());
+            if (isDue && JobKeys.isMethodTarget(routed.target())) {
+                return store.create(routed, true, data, overwrite).doOnNext(created -> wakeFor(routed.target()));
+            }
+            if (isStopping || !isDue || !(pauses.areKnown() || JobKeys.isActorTarget(first.target()))) {
                 return store.create(first, false, data, overwrite).doOnNext(created -> wakeAt(at));
             }
             LostClaims.Transit transit = lostClaims.inTransit(first);
@@ -160,7 +176,7 @@ public final class TriggerLoop {
                     .doOnNext(created -> thread.execute(() -> {
                         transit.end();
                         if (created) {
-                            apply(dispatcher.trigger(List.of(first)));
+                            deliver(List.of(first), "");
                         }
                     }))
                     .doOnError(error -> {
@@ -179,19 +195,40 @@ public final class TriggerLoop {
         }
     }
 
+    /** To be called after a job was parked in the store for this target. */
+    public void wakeFor(String target) {
+        thread.execute(() -> parked.claimIfAccepted(target));
+    }
+
+    /** Completes when this replica acts on the pauses that are in the store now. */
+    public Mono<Void> reloadPauses() {
+        return pauses.reload().then(Mono.create(done -> thread.execute(done::success)));
+    }
+
+    /** The runs of the replicas that a renewal has found. */
+    public void registered(long own, Set<Long> all) {
+        thread.execute(() -> {
+            permits.registered(own, all);
+            methods.refillAll();
+        });
+    }
+
     /** Connects an application. Triggers can arrive before this method returns. */
     public Connection connect(Subscription subscription, Outlet outlet) {
         Connection connection = new Connection();
         thread.execute(() -> {
             outboxes.open(connection.id, outlet);
-            apply(dispatcher.connect(connection.id, subscription));
+            streamsChanged(dispatcher.connect(connection.id, subscription));
         });
         return connection;
     }
 
     /** Forgets the claimed triggers, because other replicas have taken them over. */
     public void forgetTriggers() {
-        thread.execute(dispatcher::forgetTriggers);
+        thread.execute(() -> {
+            dispatcher.forgetTriggers();
+            permits.forget();
+        });
     }
 
     /** Looks for triggers that this replica has claimed without its knowledge, and delivers them. Those in progress are not repeated. */
@@ -216,8 +253,48 @@ public final class TriggerLoop {
         due.claim();
     }
 
-    private void dispatch(List<Trigger> claimed) {
-        apply(dispatcher.trigger(lostClaims.withoutTransits(claimed)));
+    private void claimParked(String target) {
+        parked.claim(target);
+    }
+
+    private void pausesChanged() {
+        thread.execute(methods::refillAll);
+    }
+
+    private void streamsChanged(List<Effect> effects) {
+        methods.streamsChanged();
+        apply(effects);
+    }
+
+    private void drop(Delivery unsent) {
+        apply(dispatcher.drop(unsent));
+        methods.refill(unsent.trigger().target());
+    }
+
+    private void dispatch(List<Trigger> claimed, String parkedFor) {
+        deliver(lostClaims.withoutTransits(claimed), parkedFor);
+    }
+
+    /** @param parkedFor the target from whose queue the triggers come; empty if they were not parked */
+    private void deliver(List<Trigger> claimed, String parkedFor) {
+        List<Effect> effects = new ArrayList<>();
+        List<Trigger> withoutMethod = new ArrayList<>();
+        for (Trigger each : claimed) {
+            Trigger trigger = methods.route(each);
+            boolean hasMethod = JobKeys.isMethodTarget(trigger.target());
+            if (hasMethod && !methods.admits(trigger.target(), trigger.target().equals(parkedFor))) {
+                removed.parking(trigger);
+                effects.add(new Effect.Park(trigger));
+            } else if (pauses.hasJob(trigger)) {
+                results.defer(trigger, pauses.recheckTime(time.now()));
+            } else if (hasMethod) {
+                effects.addAll(dispatcher.trigger(List.of(trigger)));
+            } else {
+                withoutMethod.add(trigger);
+            }
+        }
+        effects.addAll(dispatcher.trigger(withoutMethod));
+        apply(effects);
     }
 
     private void apply(List<Effect> effects) {
@@ -228,12 +305,14 @@ public final class TriggerLoop {
                 streams.add(send.delivery().stream());
             } else if (effect instanceof Effect.Finish finish) {
                 results.finish(finish.delivery(), finish.outcome());
+                methods.runEnded(finish.delivery().trigger().target());
             } else if (effect instanceof Effect.Park park) {
                 // An application may connect during the write.
                 results.park(
                         park.trigger(),
                         () -> parked.claimIfAccepted(park.trigger().target()));
             } else if (effect instanceof Effect.ClaimParked claim) {
+                methods.backlogGrew(claim.target());
                 parked.claim(claim.target());
             } else if (effect instanceof Effect.Throttled throttled) {
                 listener.throttled(throttled.target(), throttled.concurrencyKey());
@@ -265,6 +344,7 @@ public final class TriggerLoop {
         if (!store.isLocal()) {
             outboxes.checkStalled(time.nanoTime());
             parked.poll();
+            pauses.poll();
         }
     }
 }

@@ -89,8 +89,15 @@ final class TriggerResults {
     }
 
     void park(Trigger trigger, Runnable parked) {
-        listener.undelivered(trigger.target());
+        if (!JobKeys.isMethodTarget(trigger.target())) {
+            listener.undelivered(trigger.target());
+        }
         write(trigger, store.park(trigger), parked);
+    }
+
+    /** Schedules a trigger again that was not delivered. */
+    void defer(Trigger trigger, Instant until) {
+        write(trigger, store.finish(trigger, new NextAttempt(trigger.progress(), until)), () -> alarm.wakeAt(until));
     }
 
     /** With retries, because the job would be triggered again if its result were lost. */
@@ -104,6 +111,9 @@ final class TriggerResults {
                         () -> thread.execute(() -> {
                             pendingWrites--;
                             transit.end();
+                            if (lostClaims.isUnsettled()) {
+                                alarm.wakeNow();
+                            }
                             then.run();
                             written.run();
                         }));

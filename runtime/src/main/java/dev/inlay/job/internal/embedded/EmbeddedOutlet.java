@@ -8,6 +8,7 @@ import dev.inlay.job.internal.delivery.Delivery;
 import dev.inlay.job.internal.delivery.Outlet;
 import dev.inlay.job.internal.delivery.Subscription;
 import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.trigger.Attempt;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.scheduler.DueJob;
@@ -18,15 +19,12 @@ import dev.inlay.time.TimeSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Delivers the triggers that this instance has claimed to its own handlers. Thread-safe. */
 final class EmbeddedOutlet implements Outlet {
-
-    private static final int MAX_RUNNING = 1000;
 
     /** Triggers with so little data are limited only by their number, so that a large one that is stuck does not stop them. */
     private static final int SMALL = 2 << 10;
@@ -35,7 +33,7 @@ final class EmbeddedOutlet implements Outlet {
     private final long maxBytes;
     private final TimeSource time;
     private final TriggerLog log;
-    private final AtomicInteger running = new AtomicInteger();
+
     private final AtomicLong bytes = new AtomicLong();
     private volatile TriggerLoop.@Nullable Connection connection;
 
@@ -56,7 +54,7 @@ final class EmbeddedOutlet implements Outlet {
 
     @Override
     public boolean isReady() {
-        return running.get() < MAX_RUNNING;
+        return true;
     }
 
     @Override
@@ -68,9 +66,12 @@ final class EmbeddedOutlet implements Outlet {
     public void send(Delivery delivery, Any data) {
         Trigger trigger = delivery.trigger();
         JobKey key = JobKeys.jobKey(trigger.job().getName(), trigger.job().getMetadata());
-        running.incrementAndGet();
+
         bytes.addAndGet(trigger.dataBytes());
         handlers.trigger(new DueJob(key, JobMessages.data(data), JobKeys.isFailed(trigger.key())))
+                .contextWrite(context -> key.target() instanceof JobTarget.Actor
+                        ? context
+                        : context.put(Attempt.class, trigger.attempt()))
                 .subscribeOn(time.detachedScheduler())
                 .map(accepted -> accepted ? Outcome.SUCCEEDED : Outcome.undelivered("the instance is stopping"))
                 .onErrorResume(error -> Mono.just(failed(key, Outcome.of(error))))
@@ -89,7 +90,7 @@ final class EmbeddedOutlet implements Outlet {
     }
 
     private void ended(Delivery delivery, Outcome outcome) {
-        running.decrementAndGet();
+
         bytes.addAndGet(-delivery.trigger().dataBytes());
         TriggerLoop.Connection current = Objects.requireNonNull(connection);
         current.finish(delivery.id(), outcome);

@@ -2,6 +2,8 @@ package dev.inlay.job.internal.embedded;
 
 import dev.inlay.job.internal.delivery.Delivery;
 import dev.inlay.job.internal.delivery.JobCreation;
+import dev.inlay.job.internal.delivery.Limit;
+import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.delivery.Subscription;
 import dev.inlay.job.internal.delivery.TriggerListener;
 import dev.inlay.job.internal.delivery.TriggerLoop;
@@ -20,6 +22,9 @@ import reactor.core.publisher.Mono;
 
 /** A {@link TriggerLoop} that delivers to the handlers of its own process. Thread-safe. */
 public class EmbeddedTriggers {
+
+    /** Of each target without a method, so that a backlog of one actor type delays neither the others nor the jobs. */
+    private static final int MAX_RUNNING = 1000;
 
     /** The runtime observes the deliveries themselves. */
     private record Failures(JobHandlers handlers) implements TriggerListener {
@@ -68,8 +73,11 @@ public class EmbeddedTriggers {
     }
 
     /** Triggers for other targets are parked. */
-    final void accept(Set<String> targets) {
-        connection.change(new Subscription(targets, List.of()));
+    final void accept(Set<String> targets, String appTarget, List<MethodOffer> methods) {
+        List<Limit> limits = targets.stream()
+                .map(target -> new Limit(target, "", MAX_RUNNING, false))
+                .toList();
+        connection.change(new Subscription(targets, limits).withMethods(appTarget, methods));
     }
 
     /** See {@link JobCreation#create(String, ScheduleJobRequest)}. */

@@ -3,6 +3,10 @@ package dev.inlay.job.internal.embedded;
 import dev.inlay.app.JobMessages;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.control.ApplicationStore;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
@@ -20,6 +24,7 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,7 +38,7 @@ import reactor.core.publisher.Mono;
  * A {@link JobScheduler} that triggers the jobs of a {@link JobStore} in this process. Its {@link EmbeddedTriggers} start when it
  * schedules a job or finds one, so an application without jobs does not pay for them. Thread-safe.
  */
-public abstract class StoreJobScheduler implements JobScheduler {
+public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Receiver {
 
     /** For the results of triggers that have used up the grace period. */
     private static final Duration MIN_STOP_TIMEOUT = Duration.ofSeconds(2);
@@ -47,6 +52,7 @@ public abstract class StoreJobScheduler implements JobScheduler {
     private final Disposable.Swap search = Disposables.swap();
     private @Nullable EmbeddedTriggers triggers;
     private @Nullable Long stoppedAt;
+    private List<MethodOffer> methods = List.of();
     private boolean isClosed;
 
     /** @param gracePeriod how long triggers may go on when the instance stops */
@@ -100,17 +106,50 @@ public abstract class StoreJobScheduler implements JobScheduler {
             triggers = current;
             search.dispose();
             if (!isClosed) {
-                current.accept(targets());
+                current.accept(targets(), appTarget(), methods);
                 current.start();
             }
         }
         return current;
     }
 
+    private String appTarget() {
+        return JobKeys.appTarget(app.namespaceOrDefault(), app.appId());
+    }
+
+    @Override
+    public synchronized void offer(List<MethodOffer> offered) {
+        methods = offered;
+        if (triggers != null && !isClosed) {
+            handlersChanged();
+        }
+    }
+
+    protected final synchronized Mono<Void> reloadPauses() {
+        return triggers == null ? Mono.empty() : triggers.loop().reloadPauses();
+    }
+
+    @Override
+    public <T> @Nullable T extension(Class<T> type) {
+        return type == JobControl.class ? type.cast((JobControl) this::control) : JobScheduler.super.extension(type);
+    }
+
+    private <Q, A> Mono<A> control(ControlCall<Q, A> operation, Q request) {
+        return call(jobs -> operation.execute(
+                new ApplicationStore(
+                        jobs,
+                        appTarget(),
+                        name -> key(new JobKey(JobTarget.APPLICATION, name)),
+                        Mono.defer(this::reloadPauses),
+                        this::jobsChanged,
+                        time),
+                request));
+    }
+
     private Set<String> targets() {
         Set<String> targets = new HashSet<>();
         if (handlers.acceptsJobs()) {
-            targets.add(JobKeys.appTarget(app.namespaceOrDefault(), app.appId()));
+            targets.add(appTarget());
         }
         handlers.actorTypes().forEach(type -> targets.add(JobKeys.actorTarget(app.namespaceOrDefault(), type)));
         return targets;
@@ -118,7 +157,7 @@ public abstract class StoreJobScheduler implements JobScheduler {
 
     private void handlersChanged() {
         if (triggers != null) {
-            triggers.accept(targets());
+            triggers.accept(targets(), appTarget(), methods);
         } else {
             searchForJobs();
         }
@@ -248,7 +287,7 @@ public abstract class StoreJobScheduler implements JobScheduler {
         if (current == null || wasClosed) {
             return Mono.empty();
         }
-        current.accept(Set.of());
+        current.accept(Set.of(), appTarget(), List.of());
         Duration rest = stoppedAt == null ? gracePeriod : gracePeriod.minus(time.since(stoppedAt));
         return Handoff.fromIo(
                 current.stop(rest.compareTo(MIN_STOP_TIMEOUT) > 0 ? rest : MIN_STOP_TIMEOUT), time.detachedScheduler());

@@ -55,6 +55,6 @@ public final class SchedulerMoves {
                 path -> new SchedulerFile(Path.of(path), app),
                 former,
                 time);
-        return new MovingJobScheduler(scheduler, mover, time);
+        return new ApplicationScheduler(scheduler, mover, time);
     }
 }

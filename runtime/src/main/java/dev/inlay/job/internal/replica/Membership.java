@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,6 +131,7 @@ public final class Membership {
             replaced.run();
             return Mono.empty();
         }
+        triggers.registered(current.run(), registered.stream().map(Replica::run).collect(Collectors.toSet()));
         publish(registered.stream().map(Replica::address).sorted().toList());
         return Flux.fromIterable(watch.update(current, registered))
                 .concatMap(missing -> {

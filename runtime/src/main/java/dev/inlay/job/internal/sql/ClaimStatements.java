@@ -2,9 +2,13 @@ package dev.inlay.job.internal.sql;
 
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
+import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -27,7 +31,9 @@ final class ClaimStatements {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
-    private static final String TARGET = "target:";
+    /** Both kinds of parked queues. That of the scheduled jobs is between them. */
+    private static final KeyRange PARKED = new KeyRange(
+            QueueNames.PARKED_FOR_METHOD, KeyRange.of(QueueNames.PARKED).to());
 
     /** When to look again for jobs that another replica is claiming. */
     private static final Duration CLAIM_DELAY = Duration.ofMillis(20);
@@ -42,6 +48,7 @@ final class ClaimStatements {
     private final String claimed;
     private final String load;
     private final String park;
+    private final String count;
     private final String end;
     private final String reschedule;
 
@@ -74,6 +81,7 @@ final class ClaimStatements {
         // Not the data of a job that has replaced the claimed one: they can be much larger than expected.
         this.load = "select job_key, generation, triggered, failures, data" + ifRegistered + " and job_key" + inBatch
                 + " and generation" + inBatch;
+        this.count = "select count(*) from " + jobs + " where queue = ?";
         this.park = "update " + jobs + " set queue = ?" + JobRows.IN_QUEUE;
         this.end = "delete from " + jobs + JobRows.IN_QUEUE;
         this.reschedule = "update " + jobs + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?"
@@ -97,7 +105,7 @@ final class ClaimStatements {
     }
 
     List<Trigger> claimParked(Session session, String target, int limit) throws SQLException {
-        return claim(session, TARGET + target, Long.MAX_VALUE, limit);
+        return claim(session, QueueNames.parked(target), Long.MAX_VALUE, limit);
     }
 
     private List<Trigger> claim(Session session, String queue, long latestDue, int limit) throws SQLException {
@@ -122,8 +130,9 @@ final class ClaimStatements {
     }
 
     List<String> parkedTargets(Session session) throws SQLException {
-        return replicas.queues(session, TARGET).stream()
-                .map(queue -> queue.substring(TARGET.length()))
+        return replicas.queues(session, PARKED).stream()
+                .filter(queue -> QueueNames.placeOf(queue) == QueuedJob.Place.PARKED)
+                .map(QueueNames::targetOf)
                 .toList();
     }
 
@@ -183,9 +192,29 @@ final class ClaimStatements {
                 .toList();
     }
 
+    long countParked(Session session, String target) throws SQLException {
+        return session.query(count, row -> row.require(0, Long.class), scope.stored(QueueNames.parked(target)))
+                .get(0);
+    }
+
+    Update reschedule(Trigger trigger, Instant due) {
+        Progress progress = trigger.progress();
+        return new Update(
+                reschedule,
+                () -> rows.inQueue(
+                        trigger,
+                        JobRows.SCHEDULED,
+                        scope.stored(JobRows.SCHEDULED),
+                        Micros.of(due),
+                        Micros.of(due),
+                        progress.triggered(),
+                        progress.failures()));
+    }
+
     Update park(Trigger trigger) {
         return new Update(
-                park, () -> rows.inQueue(trigger, replicas.ownQueue(), scope.stored(TARGET + trigger.target())));
+                park,
+                () -> rows.inQueue(trigger, replicas.ownQueue(), scope.stored(QueueNames.parked(trigger.target()))));
     }
 
     /** @param next null deletes the job */

@@ -27,9 +27,18 @@ final class JobReader {
 
     /** Empty if the work returns null. */
     <T> Mono<T> read(Work<T> work) {
+        return enqueue(database.read(work));
+    }
+
+    /** Executes a statement that must not share a transaction, in the place of a read. */
+    Mono<Long> updateAlone(Update update) {
+        return enqueue(database.run(0, update::execute));
+    }
+
+    private <T> Mono<T> enqueue(Mono<T> call) {
         return Mono.defer(() -> {
                     AtomicReference<T> result = new AtomicReference<>();
-                    return queue.add(database.read(work).doOnNext(result::set).then())
+                    return queue.add(call.doOnNext(result::set).then())
                             .then(Mono.defer(() -> Mono.justOrEmpty(result.get())));
                 })
                 .onErrorMap(

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record JobRows(JobScope scope) {
 
     /** The queue of the jobs that any replica may claim when they are due. */
-    static final String SCHEDULED = "scheduled";
+    static final String SCHEDULED = QueueNames.SCHEDULED;
 
     static final String ALL =
             "job_key, generation, triggered, failures, queue, due_at, tick_at, created_at, definition, data";

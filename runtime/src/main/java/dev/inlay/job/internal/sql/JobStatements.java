@@ -4,6 +4,9 @@ import com.google.protobuf.Any;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.ListTooLongException;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.sql.SQLException;
@@ -24,6 +27,7 @@ public final class JobStatements {
     private final String replace;
     private final String get;
     private final String getWithProgress;
+    private final String find;
     private final String size;
     private final String list;
     private final String page;
@@ -40,6 +44,7 @@ public final class JobStatements {
         this.replace = insert + JobRows.OR_REPLACE;
         this.get = "select " + JobRows.JOB + withKey;
         this.getWithProgress = "select " + JobRows.TRIGGER + ", data" + withKey;
+        this.find = "select " + JobRows.TRIGGER + ", queue, due_at" + withKey;
         this.size = "select coalesce(sum(" + JobRows.BYTES + "), 0)" + inRange;
         this.list = "select " + JobRows.JOB + inRange + " order by job_key";
         this.page = "select " + JobRows.TRIGGER + " from " + scope.jobs()
@@ -72,14 +77,31 @@ public final class JobStatements {
                 getWithProgress, row -> combine.apply(rows.trigger(row), JobRows.data(row)), scope.stored(key)));
     }
 
+    @Nullable QueuedJob find(Session session, String key) throws SQLException {
+        return session.queryFirst(
+                find,
+                row -> new QueuedJob(
+                        rows.trigger(row),
+                        QueueNames.placeOf(scope.key(row, "queue")),
+                        Micros.toInstant(row.require("due_at", Long.class))),
+                scope.stored(key));
+    }
+
     List<NamedJob> list(Session session, String prefix) throws SQLException {
-        Object[] range = range(prefix);
-        long bytes =
-                session.query(size, row -> row.require(0, Long.class), range).get(0);
+        List<KeyRange> ranges = KeyRange.withoutTasks(prefix);
+        long bytes = 0;
+        for (KeyRange range : ranges) {
+            bytes += session.query(size, row -> row.require(0, Long.class), bounds(range))
+                    .get(0);
+        }
         if (bytes > ListTooLongException.MAX_BYTES) {
             throw new ListTooLongException(bytes, ListTooLongException.MAX_BYTES);
         }
-        return session.query(list, JobRows::job, range);
+        List<NamedJob> found = new ArrayList<>();
+        for (KeyRange range : ranges) {
+            found.addAll(session.query(list, JobRows::job, bounds(range)));
+        }
+        return found;
     }
 
     /** The first jobs between two keys, in the order of their keys. */
@@ -92,11 +114,10 @@ public final class JobStatements {
     }
 
     public Update deleteAll(String prefix) {
-        return new Update(deleteAll, () -> range(prefix));
+        return new Update(deleteAll, () -> bounds(KeyRange.of(prefix)));
     }
 
-    private Object[] range(String prefix) {
-        KeyRange range = KeyRange.of(prefix);
+    private Object[] bounds(KeyRange range) {
         return new Object[] {scope.stored(range.from()), scope.stored(range.to())};
     }
 }

@@ -30,7 +30,7 @@ import reactor.core.scheduler.Schedulers;
  *   <li>A caller gets the result after the commit, and results arrive in the order of the commits.
  *   <li>The operations of a transaction are independent of each other. If it fails, each is repeated alone, so that only the
  *       faulty one fails, with {@link StoreException}.
- *   <li>Equal statements are sent together. Other operations run after them, so operations that wait at the same time have no
+ *   <li>Equal statements are sent together. Other operations run before or after them, so operations that wait at the same time have no
  *       order.
  * </ul>
  */
@@ -70,9 +70,11 @@ public final class JobWriter {
 
     private static final class Several<T> extends Operation<T> {
         private final Work<T> work;
+        private final boolean isFirst;
 
-        Several(Work<T> work) {
+        Several(Work<T> work, boolean isFirst) {
             super(0);
+            this.isFirst = isFirst;
             this.work = work;
         }
 
@@ -102,7 +104,12 @@ public final class JobWriter {
 
     /** Executes several statements. */
     public <T> Mono<T> transaction(Work<T> work) {
-        return Mono.defer(() -> add(new Several<>(work)));
+        return Mono.defer(() -> add(new Several<>(work, false)));
+    }
+
+    /** The same before the other operations of its transaction, so that it sees only changes whose callers have their results. */
+    <T> Mono<T> first(Work<T> work) {
+        return Mono.defer(() -> add(new Several<>(work, true)));
     }
 
     /** Rejects further operations, and completes after those that are waiting. */
@@ -146,13 +153,15 @@ public final class JobWriter {
             if (operation instanceof Single single) {
                 updates.computeIfAbsent(single.update.sql(), sql -> new ArrayList<>())
                         .add(single);
+            } else if (operation instanceof Several<?> several && several.isFirst) {
+                several.run(session);
             }
         }
         for (Map.Entry<String, List<Single>> equal : updates.entrySet()) {
             execute(session, equal.getKey(), equal.getValue());
         }
         for (Operation<?> operation : batch) {
-            if (operation instanceof Several<?> several) {
+            if (operation instanceof Several<?> several && !several.isFirst) {
                 several.run(session);
             }
         }

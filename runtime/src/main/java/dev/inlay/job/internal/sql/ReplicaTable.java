@@ -4,6 +4,7 @@ import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.Replica;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class ReplicaTable {
 
-    private static final String CLAIMED_BY = "replica:";
+    private static final KeyRange CLAIMED = new KeyRange(QueueNames.CLAIMED, QueueNames.PARKED_FOR_METHOD);
     private static final String WRITABLE_SERVER =
             PostgresProbes.SERVER_RUN + " where (" + PostgresProbes.IS_WRITABLE + ")";
 
@@ -63,7 +64,7 @@ final class ReplicaTable {
 
     /** The queue of the jobs that a replica has claimed. */
     static String queueOf(Replica replica) {
-        return CLAIMED_BY + replica.run();
+        return QueueNames.CLAIMED + replica.run();
     }
 
     String ownQueue() {
@@ -122,7 +123,7 @@ final class ReplicaTable {
     private Snapshot snapshot(Session session) throws SQLException {
         String server = writableServer(session);
         // In this order: a replica that registers and claims jobs between the two statements keeps them.
-        List<String> abandoned = new ArrayList<>(queues(session, CLAIMED_BY));
+        List<String> abandoned = new ArrayList<>(queues(session, CLAIMED));
         List<Replica> registered =
                 session.query(all, this::replica, scope.stored(""), scope.stored(JobScope.AFTER_ALL_KEYS));
         registered.forEach(replica -> abandoned.remove(queueOf(replica)));
@@ -149,9 +150,8 @@ final class ReplicaTable {
                 row.require("renewals", Long.class));
     }
 
-    /** The queues that contain jobs and start with a prefix. Reads one row of the index for each. */
-    List<String> queues(Session session, String prefix) throws SQLException {
-        KeyRange range = KeyRange.of(prefix);
+    /** The queues of a range that contain jobs. Reads one row of the index for each. */
+    List<String> queues(Session session, KeyRange range) throws SQLException {
         String to = scope.stored(range.to());
         return session.query(queues, row -> scope.key(row, "queue"), scope.stored(range.from()), to, to);
     }

@@ -6,11 +6,15 @@ import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.FailedTriggerStore;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
+import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
@@ -147,9 +151,33 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
-        Update insert = jobs.create(first, () -> isDue ? replicas.ownQueue() : JobRows.SCHEDULED, data, overwrite);
+        Update insert = jobs.create(first, () -> isDue ? queueOfDue(first) : JobRows.SCHEDULED, data, overwrite);
         return writes.update(insert, data == null ? 0 : data.getSerializedSize())
                 .map(changed -> changed > 0);
+    }
+
+    private String queueOfDue(Trigger first) {
+        return JobKeys.isMethodTarget(first.target()) ? QueueNames.parked(first.target()) : replicas.ownQueue();
+    }
+
+    @Override
+    public Mono<QueuedJob> find(String key) {
+        return reads.read(session -> jobs.find(session, key));
+    }
+
+    @Override
+    public Mono<Boolean> reschedule(Trigger trigger, Instant due) {
+        return writes.update(claims.reschedule(trigger, due)).map(changed -> changed > 0);
+    }
+
+    @Override
+    public Mono<Long> countParked(String target) {
+        return reads.read(session -> claims.countParked(session, target));
+    }
+
+    @Override
+    public DocumentStore documents() {
+        return new SqlDocuments(scope, writes, reads);
     }
 
     @Override
@@ -189,7 +217,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<Trigger>> claimParked(String target, int limit) {
-        return writes.transaction(session -> claims.claimParked(session, target, limit));
+        return writes.first(session -> claims.claimParked(session, target, limit));
     }
 
     @Override

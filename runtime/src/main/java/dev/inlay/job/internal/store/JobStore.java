@@ -71,7 +71,7 @@ public interface JobStore {
     /**
      * Creates a job or replaces the one with the same key.
      *
-     * @param first its first trigger; if it is already due, this replica claims it
+     * @param first its first trigger; if it is already due, this replica claims it, or parks it if its target is a method
      * @param data null for none
      * @param overwrite whether to replace a job
      * @return whether it was stored; false if there is one that must not be replaced
@@ -81,7 +81,7 @@ public interface JobStore {
     /** The job with this key, with its data; empty if there is none. */
     Mono<NamedJob> get(String key);
 
-    /** The jobs whose keys start with a prefix, in the order of their keys. Fails with {@link ListTooLongException}. */
+    /** The jobs whose keys start with a prefix, {@linkplain KeyRange#withoutTasks without tasks}, in the order of their keys. Fails with {@link ListTooLongException}. */
     Mono<List<NamedJob>> list(String prefix);
 
     /** Deletes a job. Succeeds if there is none. */
@@ -140,4 +140,15 @@ public interface JobStore {
 
     /** The triggers that {@link #fail} has kept. */
     FailedTriggerStore failedTriggers();
+
+    /** The job with this key; empty if there is none. */
+    Mono<QueuedJob> find(String key);
+
+    /** Gives a scheduled job another due time. Returns false if it is in another queue by now, or has made progress. */
+    Mono<Boolean> reschedule(Trigger trigger, Instant due);
+
+    /** How many triggers are parked for a target. */
+    Mono<Long> countParked(String target);
+
+    DocumentStore documents();
 }

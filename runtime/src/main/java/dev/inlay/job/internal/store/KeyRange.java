@@ -1,5 +1,9 @@
 package dev.inlay.job.internal.store;
 
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.TaskNames;
+import java.util.List;
+
 /**
  * The keys that start with a prefix, as a range of the index.
  *
@@ -11,6 +15,18 @@ public record KeyRange(String from, String to) {
     /** The rest of this range after all keys with a prefix. */
     public KeyRange after(String prefix) {
         return new KeyRange(of(prefix).to(), to);
+    }
+
+    /** The range of one key. No key has a control character. */
+    public static KeyRange only(String key) {
+        return new KeyRange(key, key + "\1");
+    }
+
+    /** The keys with a prefix, before and after those of the background tasks under it. */
+    public static List<KeyRange> withoutTasks(String prefix) {
+        KeyRange all = of(prefix);
+        String tasks = prefix + TaskNames.PREFIX;
+        return JobKeys.isActorTarget(prefix) ? List.of(all) : List.of(new KeyRange(prefix, tasks), all.after(tasks));
     }
 
     public static KeyRange of(String prefix) {

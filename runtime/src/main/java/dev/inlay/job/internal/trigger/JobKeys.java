@@ -20,6 +20,10 @@ public final class JobKeys {
     private static final String SEPARATOR = "||";
     private static final String APP = "app";
     private static final String REMINDER = "actorreminder";
+
+    /** No name of a job has it. */
+    private static final String METHOD = "#";
+
     private static final int MAX_BYTES = 512;
 
     /** What the keys of all failed triggers start with. No job has such a key. */
@@ -119,6 +123,25 @@ public final class JobKeys {
     /** The target of an application's jobs. */
     public static String appTarget(String namespace, String appId) {
         return target(APP, namespace, appId);
+    }
+
+    /** The target of the jobs of one method. It is no part of their keys, because the methods of an application change. */
+    public static String methodTarget(String appTarget, String method) {
+        return appTarget + METHOD + method;
+    }
+
+    public static boolean isMethodTarget(String target) {
+        return !isActorTarget(target) && target.contains(SEPARATOR + METHOD);
+    }
+
+    /** The first argument of {@link #methodTarget}. */
+    public static String appOf(String methodTarget) {
+        return methodTarget.substring(0, methodTarget.indexOf(SEPARATOR + METHOD) + SEPARATOR.length());
+    }
+
+    /** The second argument of {@link #methodTarget}. */
+    public static String methodOf(String methodTarget) {
+        return methodTarget.substring(appOf(methodTarget).length() + METHOD.length());
     }
 
     /** The target of the reminders of an actor type. */

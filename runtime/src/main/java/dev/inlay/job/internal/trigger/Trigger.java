@@ -8,7 +8,7 @@ import dev.inlay.protocol.internal.scheduler.NamedJob;
  *
  * @param key see {@link JobKeys}
  * @param generation differs for each registration of a key: what happens to a trigger of a replaced job has no effect
- * @param target the part of the key that says which applications accept it
+ * @param target the part of the key that says which applications accept it, or the {@linkplain JobKeys#methodTarget target of its method}
  * @param job the job without its data
  * @param dataBytes the size of its data, which stay in the database until they are sent
  */
@@ -25,5 +25,23 @@ public record Trigger(String key, long generation, String target, Progress progr
     /** The name that concurrency limits refer to; empty if there is none. */
     public String concurrencyKey() {
         return job.getMetadata().getConcurrencyKey();
+    }
+
+    public boolean isRepeating() {
+        return !job.getJob().getSchedule().isEmpty();
+    }
+
+    public Trigger withTarget(String other) {
+        return new Trigger(key, generation, other, progress, job, dataBytes);
+    }
+
+    /** What the application is told about this trigger. */
+    public Attempt attempt() {
+        return new Attempt(
+                generation,
+                Micros.of(progress.created()),
+                progress.triggered(),
+                progress.failures() + 1,
+                progress.due());
     }
 }

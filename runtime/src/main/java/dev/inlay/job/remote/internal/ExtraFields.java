@@ -5,11 +5,18 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.job.internal.store.Documents;
+import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
 import dev.inlay.protocol.internal.scheduler.WatchJobsResponse;
+import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fields that Inlay adds to Dapr's messages. Their numbers are far from Dapr's, whose programs ignore them: for its scheduler, an
@@ -29,6 +36,14 @@ public final class ExtraFields {
     private static final int NOT_FOUND = 1005;
 
     private static final int INSTANCE = 1006;
+    private static final int METHODS = 1007;
+    private static final int ATTEMPT = 1008;
+
+    /** The back-off that a method has chosen, in milliseconds; negative for no retry. */
+    private static final int RETRY_DELAY = 1009;
+
+    /** Is sent with {@link #UNDELIVERED}. */
+    private static final int RETURNED = 1010;
 
     private static final Field TRUE = Field.newBuilder().addVarint(1).build();
     private static final UnknownFieldSet IS_LAST_ATTEMPT =
@@ -55,6 +70,18 @@ public final class ExtraFields {
         if (outcome.kind() == Outcome.Kind.DECLINED) {
             fields.addField(DECLINED, TRUE);
         }
+        if (outcome.kind() == Outcome.Kind.RETURNED) {
+            fields.addField(RETURNED, TRUE);
+        }
+        Outcome.RetryDecision retry = outcome.retry();
+        if (retry != null) {
+            Duration delay = retry.delay();
+            fields.addField(
+                    RETRY_DELAY,
+                    Field.newBuilder()
+                            .addVarint(delay == null ? -1 : delay.toMillis())
+                            .build());
+        }
         return result.setStatus(WatchJobsRequestResultStatus.FAILED)
                 .setUnknownFields(fields.build())
                 .build();
@@ -63,6 +90,16 @@ public final class ExtraFields {
     public static Outcome outcome(WatchJobsRequestResult result) {
         if (result.getStatus() == WatchJobsRequestResultStatus.SUCCESS) {
             return result.getUnknownFields().hasField(NOT_FOUND) ? Outcome.NOT_FOUND : Outcome.SUCCEEDED;
+        }
+        if (result.getUnknownFields().hasField(RETURNED)) {
+            return Outcome.RETURNED;
+        }
+        List<Long> delay = result.getUnknownFields().getField(RETRY_DELAY).getVarintList();
+        if (!delay.isEmpty()) {
+            return new Outcome(
+                    Outcome.Kind.FAILED,
+                    reasonOf(result),
+                    new Outcome.RetryDecision(delay.get(0) < 0 ? null : Duration.ofMillis(delay.get(0))));
         }
         if (result.getUnknownFields().hasField(DECLINED)) {
             return Outcome.declined(reasonOf(result));
@@ -117,5 +154,47 @@ public final class ExtraFields {
 
     public static boolean isRetry(WatchJobsResponse trigger) {
         return trigger.getUnknownFields().hasField(RETRY);
+    }
+
+    /** Tells the scheduler the job methods of an instance, each as JSON. */
+    public static WatchJobsRequest withMethods(WatchJobsRequest initial, List<MethodOffer> methods) {
+        Field.Builder all = Field.newBuilder();
+        methods.forEach(method -> all.addLengthDelimited(ByteString.copyFromUtf8(Documents.encode(method))));
+        return initial.toBuilder()
+                .mergeUnknownFields(UnknownFieldSet.newBuilder()
+                        .addField(METHODS, all.build())
+                        .build())
+                .build();
+    }
+
+    public static List<MethodOffer> methodsOf(WatchJobsRequest initial) {
+        return initial.getUnknownFields().getField(METHODS).getLengthDelimitedList().stream()
+                .map(json -> Documents.decode("methods", json.toStringUtf8(), MethodOffer.class))
+                .toList();
+    }
+
+    public static void setAttempt(WatchJobsResponse.Builder trigger, Attempt attempt) {
+        Field numbers = Field.newBuilder()
+                .addVarint(attempt.generation())
+                .addVarint(attempt.created())
+                .addVarint(attempt.triggered())
+                .addVarint(attempt.number())
+                .addVarint(Micros.of(attempt.due()))
+                .build();
+        trigger.mergeUnknownFields(
+                UnknownFieldSet.newBuilder().addField(ATTEMPT, numbers).build());
+    }
+
+    public static @Nullable Attempt attemptOf(WatchJobsResponse trigger) {
+        Iterator<Long> numbers =
+                trigger.getUnknownFields().getField(ATTEMPT).getVarintList().iterator();
+        return numbers.hasNext()
+                ? new Attempt(
+                        numbers.next(),
+                        numbers.next(),
+                        numbers.next().intValue(),
+                        numbers.next().intValue(),
+                        Micros.toInstant(numbers.next()))
+                : null;
     }
 }

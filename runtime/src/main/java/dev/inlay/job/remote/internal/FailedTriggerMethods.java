@@ -1,18 +1,12 @@
 package dev.inlay.job.remote.internal;
 
-import dev.inlay.codec.JsonCodec;
 import dev.inlay.scheduler.FailedTrigger;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC service for failed triggers that Inlay's scheduler serves beside Dapr's. Its messages are JSON. */
@@ -89,25 +83,5 @@ public final class FailedTriggerMethods {
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
                 .build();
-    }
-
-    private record JsonMarshaller<T>(Class<T> type) implements MethodDescriptor.Marshaller<T> {
-
-        @Override
-        public InputStream stream(T message) {
-            return new ByteArrayInputStream(JsonCodec.standard().encode(message));
-        }
-
-        @Override
-        public T parse(InputStream json) {
-            try {
-                return Objects.requireNonNull(JsonCodec.standard().decode(json.readAllBytes(), type));
-            } catch (IOException | RuntimeException e) {
-                throw Status.INTERNAL
-                        .withDescription("a message of " + SERVICE + " cannot be read")
-                        .withCause(e)
-                        .asRuntimeException();
-            }
-        }
     }
 }

@@ -12,6 +12,7 @@ import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -26,12 +27,13 @@ import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 
 /**
- * A scheduler that first takes over the jobs of the previous one. Calls wait for the first attempt, so that a job that the application
+ * The one layer between a runtime and the scheduler that keeps its jobs. It notices when that is first used, and takes over the jobs of the
+ * previous one. Calls wait for the first attempt, so that a job that the application
  * schedules at its start finds its progress, and one that it deletes does not come back. Thread-safe.
  */
-public final class MovingJobScheduler implements JobScheduler {
+public final class ApplicationScheduler implements JobScheduler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MovingJobScheduler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationScheduler.class);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
@@ -47,11 +49,35 @@ public final class MovingJobScheduler implements JobScheduler {
     private final Mono<Void> recorded = Mono.defer(this::recordUse).cache();
     private volatile boolean isAttempted;
     private volatile boolean isRecorded;
+    private volatile @Nullable Runnable useListener;
 
-    public MovingJobScheduler(JobScheduler delegate, JobMover mover, TimeSource time) {
-        this.delegate = delegate;
+    public ApplicationScheduler(JobScheduler delegate, JobMover mover, TimeSource time) {
+        this.delegate = Objects.requireNonNullElse(delegate.extension(JobScheduler.class), delegate);
         this.mover = mover;
         this.time = time;
+    }
+
+    /**
+     * To be called before {@link #start}.
+     *
+     * @param used is called whenever the application is seen to have jobs or to host actors
+     * @param closed is disposed of with this scheduler
+     */
+    public void onUse(Runnable used, Disposable closed) {
+        useListener = used;
+        background.add(closed);
+    }
+
+    private void used() {
+        Runnable listener = useListener;
+        if (listener != null) {
+            listener.run();
+        }
+    }
+
+    @Override
+    public <T> @Nullable T extension(Class<T> type) {
+        return delegate.extension(type);
     }
 
     @Override
@@ -111,6 +137,7 @@ public final class MovingJobScheduler implements JobScheduler {
     /** An instance that has started before the first job was scheduled uses the jobs, too. */
     private JobHandler recording(JobHandler handler) {
         return job -> {
+            used();
             afterRecord().subscribe();
             return handler.trigger(job);
         };
@@ -123,7 +150,10 @@ public final class MovingJobScheduler implements JobScheduler {
 
     @Override
     public Mono<Void> schedule(Job job, boolean overwrite) {
-        return afterMove().then(afterRecord()).then(Mono.defer(() -> delegate.schedule(job, overwrite)));
+        return afterMove()
+                .then(afterRecord())
+                .then(Mono.defer(() -> delegate.schedule(job, overwrite)))
+                .doOnSuccess(done -> used());
     }
 
     @Override
@@ -154,6 +184,10 @@ public final class MovingJobScheduler implements JobScheduler {
     @Override
     public void startJobs(JobHandler handler) {
         delegate.startJobs(recording(handler));
+        if (useListener != null) {
+            // A local list costs no query. If it fails, the first trigger shows that there are jobs.
+            list(JobTarget.APPLICATION).next().onErrorComplete().subscribe(job -> used());
+        }
     }
 
     @Override
@@ -164,6 +198,9 @@ public final class MovingJobScheduler implements JobScheduler {
     @Override
     public void deliverReminders(Set<String> actorTypes, JobHandler handler) {
         delegate.deliverReminders(actorTypes, recording(handler));
+        if (!actorTypes.isEmpty()) {
+            used();
+        }
     }
 
     @Override

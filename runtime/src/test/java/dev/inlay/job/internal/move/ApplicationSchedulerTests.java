@@ -7,11 +7,11 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-class MovingJobSchedulerTests {
+class ApplicationSchedulerTests {
 
     @Test
     void noMethodOfTheSchedulerIsHiddenByItsDefault() {
-        assertThat(Arrays.stream(MovingJobScheduler.class.getMethods())
+        assertThat(Arrays.stream(ApplicationScheduler.class.getMethods())
                         .filter(method -> method.getDeclaringClass() == JobScheduler.class)
                         .map(Method::getName))
                 .isEmpty();

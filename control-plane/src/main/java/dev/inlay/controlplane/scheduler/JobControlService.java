@@ -1,0 +1,53 @@
+package dev.inlay.controlplane.scheduler;
+
+import dev.inlay.job.internal.control.ApplicationStore;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.store.Documents;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.remote.internal.ControlMethods;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobNames;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.time.TimeSource;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCalls;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import reactor.core.publisher.Mono;
+
+/** Lets an application pause, start and cancel its own jobs, and keeps their runs. Thread-safe and non-blocking. */
+record JobControlService(
+        JobStore store, TriggerLoop triggers, SchedulerService calls, AppAuthorization authorization, TimeSource time)
+        implements BindableService {
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(ControlMethods.SERVICE);
+        for (ControlCall<?, ?> call : ControlCall.ALL) {
+            service.addMethod(
+                    ControlMethods.of(call),
+                    ServerCalls.asyncUnaryCall(
+                            (request, caller) -> calls.respond(caller, () -> execute(call, request))));
+        }
+        return service.build();
+    }
+
+    private <Q, A> Mono<ControlMethods.Reply> execute(ControlCall<Q, A> call, ControlMethods.Request request) {
+        String namespace = Objects.requireNonNullElse(request.namespace(), "");
+        String appId = Objects.requireNonNullElse(request.appId(), "");
+        authorization.check(namespace, appId);
+        String target = JobKeys.appTarget(namespace, appId);
+        UnaryOperator<String> keyOf = name -> {
+            JobNames.check(new JobKey(JobTarget.APPLICATION, name));
+            return target + name;
+        };
+        ApplicationStore own = new ApplicationStore(
+                store, target, keyOf, triggers.reloadPauses(), () -> triggers.wakeAt(time.now()), time);
+        return call.execute(own, Documents.decode(call.name(), request.body(), call.requestType()))
+                .map(reply -> new ControlMethods.Reply(Documents.encode(reply)))
+                .defaultIfEmpty(new ControlMethods.Reply(null));
+    }
+}

@@ -1,0 +1,18 @@
+package dev.inlay.internal.schedule;
+
+/** Carries an outcome other than success from a handler to its scheduler. */
+public final class OutcomeException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Outcome outcome;
+
+    public OutcomeException(Outcome outcome) {
+        super(outcome.reason(), null, false, false);
+        this.outcome = outcome;
+    }
+
+    Outcome outcome() {
+        return outcome;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.inlay.job;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a method of a bean whose calls Inlay stores, so that they survive a restart and each runs on one instance.
+ *
+ * <p>Beside Spring's {@code @Scheduled}, the annotation makes that schedule durable:
+ *
+ * <pre>{@code
+ * @Durable
+ * @Scheduled(cron = "0 30 8 * * MON-FRI")
+ * void sendReport() {}
+ * }</pre>
+ *
+ * <p>Any method with the annotation can be {@linkplain JobClient#enqueue enqueued} as a background task. No other method can be called
+ * from a stored task. A method can be called twice for one task or due time, so it must be idempotent.
+ *
+ * <p>Placeholders such as {@code ${mail.rate}} are resolved in all texts.
+ */
+@Documented
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Durable {
+
+    /**
+     * The name of the method, which its tasks, its schedule and its history store. Set it before you rename the method or its class.
+     *
+     * @return the name, or an empty string for the simple name of the bean's class, a dot and the name of the method
+     */
+    String value() default "";
+
+    /**
+     * The maximum number of attempts for one due time, including the first. After the last one, the run is kept as a failed trigger, and a
+     * repeating job continues on its schedule.
+     *
+     * @return the number of attempts, or 0 for the default: 20 for a background task, which last about ten hours, and 1 for a
+     *     {@code @Scheduled} method that sets no {@link #backoff}
+     */
+    int attempts() default 0;
+
+    /**
+     * The delay before the second attempt, such as {@code 30s}. The back-off is exponential: each further delay is twice as long, minus a
+     * jitter of up to 20 percent.
+     *
+     * @return the initial back-off, or an empty string for 10 seconds
+     */
+    String backoff() default "";
+
+    /**
+     * The upper limit for the delay between two attempts.
+     *
+     * @return the maximum back-off, or an empty string for one hour
+     */
+    String maxBackoff() default "";
+
+    /**
+     * The exceptions after which there is no further attempt.
+     *
+     * @return the exception classes, whose subclasses match as well
+     */
+    Class<? extends Throwable>[] noRetryFor() default {};
+
+    /**
+     * The maximum duration of one attempt. An attempt that takes longer is interrupted and fails with a {@code TimeoutException}. The time
+     * for which a job waits for its turn does not count.
+     *
+     * @return the timeout, or an empty string for no limit
+     */
+    String timeout() default "";
+
+    /**
+     * The maximum number of runs of this method at the same time, on all instances together.
+     *
+     * @return the limit, or 0 for none
+     */
+    int concurrency() default 0;
+
+    /**
+     * The maximum rate at which attempts of this method start, on all instances together. The starts are spaced evenly.
+     *
+     * @return a number and a period, such as {@code 10/s}, {@code 100/m} or {@code 5/15m}, or an empty string for no limit
+     */
+    String rate() default "";
+
+    /**
+     * The priority of this method when background work waits for its turn in an instance. A method with a lower priority gets fewer turns,
+     * but does not starve.
+     *
+     * @return a number that is higher for more urgent work
+     */
+    int priority() default 0;
+}

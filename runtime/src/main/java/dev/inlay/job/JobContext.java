@@ -1,0 +1,51 @@
+package dev.inlay.job;
+
+import dev.inlay.job.internal.run.ActiveRun;
+import java.time.Instant;
+
+/**
+ * The run of a job or of a background task, as its method sees it. The context is thread-safe, so the method can pass it to other
+ * threads.
+ */
+public interface JobContext {
+
+    /**
+     * Returns the context of the job that this thread runs. A method that returns a publisher must ask before it returns.
+     *
+     * @return the context. If the method was called directly, as in a unit test, the context has an empty name and ignores progress
+     */
+    static JobContext current() {
+        return ActiveRun.current();
+    }
+
+    /** {@return the name of the job or task, which is the same in each attempt} */
+    String name();
+
+    /** {@return the number of this attempt for its due time, from 1} */
+    int attempt();
+
+    /** {@return the due time, which is the same in each attempt} */
+    Instant dueTime();
+
+    /** {@return whether {@link JobClient#cancel} was called, for a loop that an interrupt does not end} */
+    boolean isCancelled();
+
+    /**
+     * Reports how far the run has come. The call does not wait for the store, so a loop can make it for each item.
+     *
+     * @param done the number of items that are done
+     * @param total the number of all items, or 0 if that is not known
+     */
+    default void progress(long done, long total) {
+        progress(done, total, "");
+    }
+
+    /**
+     * Reports how far the run has come, with a message.
+     *
+     * @param done the number of items that are done
+     * @param total the number of all items, or 0 if that is not known
+     * @param message a text for people, of which 200 characters are kept
+     */
+    void progress(long done, long total, String message);
+}

@@ -1,0 +1,57 @@
+package dev.inlay.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of a job or of a background task, from {@link JobClient#runs}.
+ *
+ * @param id identifies the attempt
+ * @param job the name of the job or task
+ * @param method the name of the job method, or {@link JobMethodStatus#OTHER}
+ * @param state whether and how the attempt has ended
+ * @param attempt the number of the attempt for its due time, from 1
+ * @param due the due time
+ * @param started when the method was called
+ * @param duration how long the method has run, or has run so far
+ * @param instance the host name and the process id of the instance
+ * @param progress what the method has last reported to its {@link JobContext}, or {@code null}
+ * @param failure the exception with its causes and the top of their stack traces, or {@code null} unless the attempt has failed
+ */
+public record JobRun(
+        String id,
+        String job,
+        String method,
+        State state,
+        int attempt,
+        Instant due,
+        Instant started,
+        Duration duration,
+        String instance,
+        @Nullable Progress progress,
+        @Nullable String failure) {
+
+    /** Whether and how an attempt has ended. */
+    public enum State {
+        /** The method is running. */
+        RUNNING,
+        /** The method has returned. */
+        SUCCEEDED,
+        /** The method has thrown an exception, or has timed out. */
+        FAILED,
+        /** {@link JobClient#cancel} has stopped the attempt. */
+        CANCELLED,
+        /** The instance has crashed or was cut off during the attempt, which is therefore repeated. */
+        LOST
+    }
+
+    /**
+     * How far a run has come.
+     *
+     * @param done the number of items that are done
+     * @param total the number of all items, or 0 if that is not known
+     * @param message a text for people, which may be empty
+     */
+    public record Progress(long done, long total, String message) {}
+}

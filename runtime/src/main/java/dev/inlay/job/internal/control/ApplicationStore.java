@@ -1,0 +1,52 @@
+package dev.inlay.job.internal.control;
+
+import dev.inlay.job.internal.store.DocumentStore;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.time.TimeSource;
+import java.util.function.UnaryOperator;
+import reactor.core.publisher.Mono;
+
+/**
+ * The part of a store that belongs to one application.
+ *
+ * @param target that of the application
+ * @param keyOf gives the key of a job by its name
+ * @param reloadPauses lets the triggers of this process act on a pause without waiting for their poll
+ * @param wake the same for a job that has become due
+ */
+public record ApplicationStore(
+        JobStore jobs,
+        String target,
+        UnaryOperator<String> keyOf,
+        Mono<Void> reloadPauses,
+        Runnable wake,
+        TimeSource time) {
+
+    private static final int MAX_NAME = 512;
+
+    DocumentStore documents() {
+        return jobs.documents();
+    }
+
+    /** Empty also for a name that no job can have. */
+    Mono<QueuedJob> find(String job) {
+        return Mono.fromSupplier(() -> keyOf.apply(job))
+                .onErrorComplete(IllegalArgumentException.class)
+                .flatMap(jobs::find);
+    }
+
+    /** The key of a document. */
+    String key(String prefix, String name) {
+        if (name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException(
+                    "the name is invalid (expected: at most " + MAX_NAME + " characters, and no control character)");
+        }
+        return prefix + target + name;
+    }
+
+    KeyRange all(String prefix) {
+        return KeyRange.of(prefix + target);
+    }
+}

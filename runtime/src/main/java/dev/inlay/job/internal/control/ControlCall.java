@@ -1,0 +1,43 @@
+package dev.inlay.job.internal.control;
+
+import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.JobRun;
+import dev.inlay.job.JobStatus;
+import java.util.List;
+import java.util.function.BiFunction;
+import reactor.core.publisher.Mono;
+
+/** An operation on the jobs of one application. Its name and the JSON of its request and reply are the protocol of the control plane. */
+public record ControlCall<Q, A>(
+        String name, Class<Q> requestType, Class<A> replyType, BiFunction<ApplicationStore, Q, Mono<A>> operation) {
+
+    public static final ControlCall<String, Boolean> PAUSE =
+            new ControlCall<>("Pause", String.class, Boolean.class, PausedNames::pause);
+    public static final ControlCall<String, Boolean> RESUME =
+            new ControlCall<>("Resume", String.class, Boolean.class, PausedNames::resume);
+    public static final ControlCall<String, String[]> PAUSED =
+            new ControlCall<>("Paused", String.class, String[].class, PausedNames::list);
+    public static final ControlCall<String, Boolean> RUN_NOW =
+            new ControlCall<>("RunNow", String.class, Boolean.class, JobCommands::runNow);
+    public static final ControlCall<String, Boolean> CANCEL =
+            new ControlCall<>("Cancel", String.class, Boolean.class, JobCommands::cancel);
+    public static final ControlCall<TriggerRef, Boolean> MAY_START =
+            new ControlCall<>("MayStart", TriggerRef.class, Boolean.class, JobCommands::mayStart);
+    public static final ControlCall<StartRate, StartRate.Grant> TAKE_STARTS =
+            new ControlCall<>("TakeStarts", StartRate.class, StartRate.Grant.class, (store, rate) -> rate.take(store));
+    public static final ControlCall<RunReport, String[]> REPORT =
+            new ControlCall<>("Report", RunReport.class, String[].class, RunningJobs::report);
+    public static final ControlCall<RunQuery, JobStatus> STATUS =
+            new ControlCall<>("Status", RunQuery.class, JobStatus.class, JobQueries::status);
+    public static final ControlCall<RunQuery, JobMethodStatus> METHOD_STATUS =
+            new ControlCall<>("MethodStatus", RunQuery.class, JobMethodStatus.class, JobQueries::methodStatus);
+    public static final ControlCall<RunQuery, JobRun[]> RUNS =
+            new ControlCall<>("Runs", RunQuery.class, JobRun[].class, JobQueries::runs);
+
+    public static final List<ControlCall<?, ?>> ALL = List.of(
+            PAUSE, RESUME, PAUSED, RUN_NOW, CANCEL, MAY_START, TAKE_STARTS, REPORT, STATUS, METHOD_STATUS, RUNS);
+
+    public Mono<A> execute(ApplicationStore store, Q request) {
+        return Mono.defer(() -> operation.apply(store, request));
+    }
+}

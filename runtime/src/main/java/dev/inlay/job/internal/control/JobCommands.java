@@ -1,0 +1,55 @@
+package dev.inlay.job.internal.control;
+
+import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.trigger.Trigger;
+import java.time.temporal.ChronoUnit;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Starts and stops the runs of one job. */
+final class JobCommands {
+
+    private JobCommands() {}
+
+    /** Returns false if there is no such job. One that is due or running is left as it is. */
+    static Mono<Boolean> runNow(ApplicationStore store, String name) {
+        return store.find(name)
+                .flatMap(job -> store.jobs()
+                        .reschedule(job.trigger(), store.time().now().truncatedTo(ChronoUnit.MICROS)))
+                .doOnNext(done -> store.wake().run())
+                .hasElement();
+    }
+
+    /** Returns false if there was nothing to cancel. */
+    static Mono<Boolean> cancel(ApplicationStore store, String name) {
+        // A run goes on when its job is deleted or replaced, so it may be known from its instance only.
+        Flux<Boolean> running = RunningJobs.triggersOf(store, name).concatMap(id -> RunningJobs.stop(store, id));
+        return Flux.concat(store.find(name).flatMap(job -> cancelStored(store, job)), running)
+                .reduce(false, Boolean::logicalOr);
+    }
+
+    private static Mono<Boolean> cancelStored(ApplicationStore store, QueuedJob job) {
+        Trigger trigger = job.trigger();
+        Mono<Boolean> stop = RunningJobs.stop(store, trigger.attempt().triggerId());
+        if (trigger.isRepeating()) {
+            return job.place() == QueuedJob.Place.CLAIMED ? stop : Mono.just(false);
+        }
+        // A due job may be claimed between the read and the deletion.
+        boolean mayRun = job.place() != QueuedJob.Place.SCHEDULED
+                || job.at().isBefore(store.time().now().plusSeconds(1));
+        return store.jobs().delete(trigger.key()).then(mayRun ? stop : Mono.just(true));
+    }
+
+    /** Whether a trigger that has waited in its instance is still wanted. */
+    static Mono<Boolean> mayStart(ApplicationStore store, TriggerRef trigger) {
+        if (trigger.isRetry()) {
+            return PausedNames.has(store, trigger.method()).map(isPaused -> !isPaused);
+        }
+        return store.find(trigger.job())
+                .filter(job -> job.place() == QueuedJob.Place.CLAIMED
+                        && job.trigger().attempt().triggerId().equals(trigger.id()))
+                .flatMap(job -> PausedNames.has(store, trigger.method(), trigger.job()))
+                .map(isPaused -> !isPaused)
+                .defaultIfEmpty(false);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.inlay.job.internal.control;
+
+import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.JobRun;
+import dev.inlay.job.JobStatus;
+import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.trigger.JobKeys;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Reads the state of jobs, methods and runs. */
+final class JobQueries {
+
+    /** Of the failures in one reply, which must fit into a message of gRPC. */
+    private static final int MAX_FAILURE_TEXT = 1 << 20;
+
+    private JobQueries() {}
+
+    /** Empty if there is no such job. */
+    static Mono<JobStatus> status(ApplicationStore store, RunQuery query) {
+        String name = Objects.requireNonNull(query.job());
+        return store.find(name)
+                .flatMap(job -> Mono.zip(
+                        PausedNames.has(store, name, query.method()),
+                        RunningJobs.triggersOf(store, name).count(),
+                        (isPaused, running) -> {
+                            Progress progress = job.trigger().progress();
+                            boolean isDue = job.place() != QueuedJob.Place.SCHEDULED
+                                    || !job.at().isAfter(store.time().now());
+                            JobStatus.State waiting = isPaused
+                                    ? JobStatus.State.PAUSED
+                                    : isDue ? JobStatus.State.DUE : JobStatus.State.SCHEDULED;
+                            boolean isRunning = running > 0 && job.place() == QueuedJob.Place.CLAIMED;
+                            return new JobStatus(
+                                    name,
+                                    query.method(),
+                                    isRunning ? JobStatus.State.RUNNING : waiting,
+                                    isPaused ? progress.due() : job.at(),
+                                    progress.failures());
+                        }));
+    }
+
+    static Mono<JobMethodStatus> methodStatus(ApplicationStore store, RunQuery query) {
+        String method = query.method();
+        return Mono.zip(
+                        PausedNames.has(store, method),
+                        store.jobs().countParked(JobKeys.methodTarget(store.target(), method)),
+                        RunningJobs.alive(store)
+                                .map(RunningJobs.Reported::active)
+                                .collectList(),
+                        RunHistory.read(store, query, false)
+                                .filter(run -> run.state() == JobRun.State.SUCCEEDED)
+                                .next()
+                                .map(RunHistory::endOf)
+                                .singleOptional())
+                .map(found -> {
+                    long waiting = found.getT3().stream()
+                            .mapToLong(active -> active.waiting().getOrDefault(method, 0))
+                            .sum();
+                    long running = found.getT3().stream()
+                            .flatMap(active -> active.running().values().stream())
+                            .filter(query::matches)
+                            .count();
+                    return new JobMethodStatus(
+                            method,
+                            found.getT1(),
+                            found.getT2() + waiting,
+                            (int) running,
+                            found.getT4().orElse(null));
+                });
+    }
+
+    /** The running ones, and then the others by their end, the latest first. */
+    static Mono<JobRun[]> runs(ApplicationStore store, RunQuery query) {
+        int limit = Math.max(0, Math.min(query.limit(), RunQuery.MAX_LIMIT));
+        Instant now = store.time().now();
+        Flux<JobRun> others = query.onlyFailed()
+                ? Flux.empty()
+                : RunHistory.read(store, query, false).take(limit);
+        Comparator<JobRun> order = Comparator.comparing((JobRun run) -> run.state() == JobRun.State.RUNNING)
+                .thenComparing(RunHistory::endOf)
+                .reversed();
+        AtomicLong text = new AtomicLong();
+        // The active runs are read first, so that one that ends meanwhile is not missed. What the history says of it
+        // counts.
+        return RunningJobs.all(store)
+                .concatMapIterable(reported -> reported.runs(now))
+                .filter(query::matches)
+                .collectList()
+                .flatMapMany(active ->
+                        Flux.concat(others, RunHistory.read(store, query, true).take(limit), Flux.fromIterable(active)))
+                .distinct(JobRun::id)
+                .sort(order)
+                .take(limit)
+                .takeWhile(run ->
+                        text.addAndGet(Objects.toString(run.failure(), "").length()) <= MAX_FAILURE_TEXT)
+                .collectList()
+                .map(runs -> runs.toArray(JobRun[]::new));
+    }
+}

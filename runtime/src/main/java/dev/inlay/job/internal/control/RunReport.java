@@ -1,0 +1,31 @@
+package dev.inlay.job.internal.control;
+
+import dev.inlay.job.JobRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an instance tells about its runs, about once a second while it has some.
+ *
+ * @param instance differs for each start
+ * @param active null if that is as in the previous report
+ * @param ended since the previous report
+ * @param isFirst whether to look for the runs of instances that have crashed
+ */
+public record RunReport(
+        String instance, @Nullable Active active, List<JobRun> ended, HistoryLimits limits, boolean isFirst) {
+
+    /** An instance repeats what is active at least this often. */
+    public static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
+
+    /**
+     * @param running by the ids of their triggers
+     * @param waiting how many jobs of each method wait in the instance
+     */
+    public record Active(Map<String, JobRun> running, Map<String, Integer> waiting) {
+
+        public static final Active NONE = new Active(Map.of(), Map.of());
+    }
+}

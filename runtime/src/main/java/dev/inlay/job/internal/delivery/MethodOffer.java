@@ -1,0 +1,26 @@
+package dev.inlay.job.internal.delivery;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What an instance tells its scheduler about one of its job methods.
+ *
+ * @param jobs the names of its jobs, apart from tasks. A {@code *} at the end stands for any text
+ * @param capacity how many the instance runs at a time; 0 if it leaves them to other instances
+ * @param concurrency the limit for all instances together; 0 for none
+ */
+public record MethodOffer(String name, List<String> jobs, int capacity, int concurrency) {
+
+    public MethodOffer {
+        Objects.requireNonNull(name);
+        jobs = List.copyOf(jobs);
+    }
+
+    /** A scheduler that gives each method a queue of its own. */
+    public interface Receiver {
+
+        /** Replaces the methods of this instance. */
+        void offer(List<MethodOffer> methods);
+    }
+}

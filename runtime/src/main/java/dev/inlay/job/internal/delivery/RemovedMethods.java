@@ -1,0 +1,99 @@
+package dev.inlay.job.internal.delivery;
+
+import dev.inlay.internal.concurrent.RateLimit;
+import dev.inlay.job.internal.store.Documents;
+import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Finds the queues of methods that no instance has any more, because a deployment has renamed or removed them. Another method or a route
+ * may handle their jobs now. A replica that knows a method with a lasting backlog says so in a document, because during a deployment the
+ * others may not know it. Belongs to the {@link LoopThread}.
+ */
+final class RemovedMethods {
+
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
+
+    private final JobStore store;
+    private final Dispatcher dispatcher;
+    private final MethodQueues methods;
+    private final LoopThread thread;
+    private final TimeSource time;
+    private final RateLimit warnings;
+    private final Map<String, Instant> nextChecks = new HashMap<>();
+
+    RemovedMethods(JobStore store, Dispatcher dispatcher, MethodQueues methods, LoopThread thread, TimeSource time) {
+        this.store = store;
+        this.dispatcher = dispatcher;
+        this.methods = methods;
+        this.thread = thread;
+        this.time = time;
+        this.warnings = new RateLimit(TIMEOUT, time);
+    }
+
+    /**
+     * @param backlogs the targets of the methods that have parked triggers
+     * @param reroute claims some triggers of a method that is gone
+     */
+    void check(List<String> backlogs, Consumer<String> reroute) {
+        Instant now = time.now();
+        nextChecks.keySet().retainAll(Set.copyOf(backlogs));
+        for (String target : backlogs) {
+            boolean isOffered = methods.isOffered(target);
+            if (now.isBefore(
+                    nextChecks.computeIfAbsent(target, first -> now.plus(isOffered ? RENEWAL_INTERVAL : TIMEOUT)))) {
+                continue;
+            }
+            nextChecks.put(target, now.plus(RENEWAL_INTERVAL));
+            String key = Documents.SEEN + target;
+            if (isOffered) {
+                store.documents()
+                        .write(key, null, now.toString(), now.plus(TIMEOUT))
+                        .onErrorComplete()
+                        .subscribe();
+            } else if (dispatcher.accepts(JobKeys.appOf(target))) {
+                store.documents()
+                        .get(key)
+                        .map(Instant::parse)
+                        .defaultIfEmpty(Instant.EPOCH)
+                        .filter(seen -> seen.plus(TIMEOUT).isBefore(now))
+                        .onErrorComplete()
+                        .subscribe(seen -> thread.execute(() -> {
+                            nextChecks.put(target, now);
+                            reroute.accept(target);
+                        }));
+            }
+        }
+    }
+
+    /** A task names its method, so it waits for that one however long it takes. */
+    void parking(Trigger trigger) {
+        String target = trigger.target();
+        if (methods.isOffered(target) || !dispatcher.accepts(JobKeys.appOf(target))) {
+            return;
+        }
+        nextChecks.put(target, time.now().plus(WARNING_INTERVAL));
+        if (warnings.tryAcquire()) {
+            String method = JobKeys.methodOf(target);
+            LoopThread.LOG.warn(
+                    "Background tasks of {} wait for an instance that has the method '{}' (cure: if it was renamed, annotate it with @Durable(\"{}\"); if it was removed, call JobClient.deleteAll(\"{}{}:\"))",
+                    JobKeys.nameOf(JobKeys.appOf(target)),
+                    method,
+                    method,
+                    TaskNames.PREFIX,
+                    method);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.OutcomeException;
+import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.JobContext;
+import dev.inlay.job.JobRun;
+import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** A trigger from its arrival in this instance until its method has ended. Thread-safe. */
+public final class ActiveRun implements JobContext {
+
+    private static final ThreadLocal<@Nullable ActiveRun> CURRENT = new ThreadLocal<>();
+    private static final int MAX_MESSAGE = 200;
+
+    private final DueJob job;
+    private final @Nullable Attempt attempt;
+    private final String method;
+    private final TimeSource time;
+    private final Instant arrived;
+    private final String id =
+            HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+
+    /** Set by whoever is first: the start of the method, or what keeps it from starting. */
+    private final AtomicBoolean isDecided = new AtomicBoolean();
+
+    private final Sinks.Empty<Void> abandoned = Sinks.empty();
+    private final Sinks.One<Throwable> stop = Sinks.one();
+    private volatile @Nullable Instant started;
+    private volatile JobRun.State state = JobRun.State.RUNNING;
+    private volatile JobRun.@Nullable Progress progress;
+    private volatile @Nullable String failure;
+    private volatile boolean isCancelled;
+
+    /** @param attempt null if the scheduler does not tell it, and so keeps no runs either */
+    ActiveRun(DueJob job, @Nullable Attempt attempt, String method, TimeSource time) {
+        this.job = job;
+        this.attempt = attempt;
+        this.method = method;
+        this.time = time;
+        this.arrived = time.now();
+    }
+
+    public static JobContext current() {
+        ActiveRun run = CURRENT.get();
+        return run != null
+                ? run
+                : new ActiveRun(
+                        new DueJob(new JobKey(JobTarget.APPLICATION, ""), JobData.NONE), null, "", TimeSource.system());
+    }
+
+    /** Makes this the {@linkplain #current current} run of the thread. */
+    AutoCloseable enter() {
+        ActiveRun outer = CURRENT.get();
+        CURRENT.set(this);
+        return () -> CURRENT.set(outer);
+    }
+
+    @Override
+    public String name() {
+        return job.key().name();
+    }
+
+    @Override
+    public int attempt() {
+        return attempt == null ? 1 : attempt.number();
+    }
+
+    @Override
+    public Instant dueTime() {
+        return attempt == null ? arrived : attempt.due();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    @Override
+    public void progress(long done, long total, String message) {
+        progress = new JobRun.Progress(done, total, FailureText.shorten(message, MAX_MESSAGE));
+    }
+
+    DueJob job() {
+        return job;
+    }
+
+    String method() {
+        return method;
+    }
+
+    /** Null if the scheduler keeps no runs. */
+    @Nullable String triggerId() {
+        return attempt == null ? null : attempt.triggerId();
+    }
+
+    /** The same after a restart, when a job in a file has another generation. A failed trigger that is retried is new work. */
+    String workId() {
+        if (attempt == null) {
+            return name() + ":" + job.data().hashCode();
+        }
+        return name() + ":" + (job.isRetry() ? attempt.triggerId() : attempt.created() + ":" + attempt.triggered());
+    }
+
+    /** Ends as the trigger is to end, if that is decided before the method starts. */
+    Mono<Void> abandoned() {
+        return abandoned.asMono();
+    }
+
+    /** Emits the reason to stop the method. */
+    public Mono<Throwable> stopped() {
+        return stop.asMono();
+    }
+
+    /** Has no effect once the method has started. */
+    void handBack() {
+        if (!isDecided.getAndSet(true)) {
+            abandoned.tryEmitError(new OutcomeException(Outcome.RETURNED));
+        }
+    }
+
+    void cancel() {
+        isCancelled = true;
+        if (isDecided.getAndSet(true)) {
+            stop.tryEmitValue(new CancellationException("the job was cancelled"));
+        } else {
+            state = JobRun.State.CANCELLED;
+            started = time.now();
+            abandoned.tryEmitEmpty();
+        }
+    }
+
+    /** Makes the call, unless the trigger was abandoned. A cancelled call does not fail, so that it is not retried. */
+    public Mono<Void> execute(Mono<Void> call) {
+        return Mono.defer(() -> {
+            if (isDecided.getAndSet(true)) {
+                return abandoned();
+            }
+            started = time.now();
+            return call.doOnSuccess(done -> state = JobRun.State.SUCCEEDED).onErrorResume(this::failed);
+        });
+    }
+
+    private Mono<Void> failed(Throwable error) {
+        if (isCancelled) {
+            state = JobRun.State.CANCELLED;
+            return Mono.empty();
+        }
+        if (error instanceof UndeliveredException) {
+            started = null;
+        } else {
+            failure = FailureText.of(error);
+            state = JobRun.State.FAILED;
+        }
+        return Mono.error(error);
+    }
+
+    /** Null unless it has started. While it runs, it has no duration, so that it changes only with its progress. */
+    @Nullable JobRun snapshot(String instance) {
+        Instant start = started;
+        JobRun.State current = state;
+        if (start == null) {
+            return null;
+        }
+        Duration duration = current == JobRun.State.RUNNING ? Duration.ZERO : Duration.between(start, time.now());
+        return new JobRun(
+                id, name(), method, current, attempt(), dueTime(), start, duration, instance, progress, failure);
+    }
+}

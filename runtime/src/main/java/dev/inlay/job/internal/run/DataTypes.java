@@ -1,0 +1,28 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.job.internal.store.Documents;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Keeps the context of a job's creator in the type of its data. Every scheduler stores that, and no handler gets it as part of the data. */
+public final class DataTypes {
+
+    private static final String WITH_CONTEXT = "inlay.dev/context;";
+
+    private DataTypes() {}
+
+    /** The type of plain bytes if there is no context. */
+    public static String withContext(Map<String, String> context) {
+        return context.isEmpty() ? "" : WITH_CONTEXT + Documents.encode(context);
+    }
+
+    static Map<String, String> contextOf(String type) {
+        if (!type.startsWith(WITH_CONTEXT)) {
+            return Map.of();
+        }
+        Map<?, ?> stored = Documents.decode("context", type.substring(WITH_CONTEXT.length()), Map.class);
+        Map<String, String> context = new HashMap<>();
+        stored.forEach((name, value) -> context.put(String.valueOf(name), String.valueOf(value)));
+        return context;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.internal.call.MethodInvoker;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job method of this instance.
+ *
+ * @param name is valid as the name of a job
+ * @param jobs the names of its jobs, apart from tasks. A {@code *} at the end stands for any text
+ * @param isDurable whether it has {@code @Durable}, and so may be called by tasks
+ * @param runsAfter how long after its start this instance begins to run the jobs; null if it leaves them to other instances
+ * @param arguments gets the name and the data of a job
+ */
+public record JobDefinition(
+        String name,
+        List<String> jobs,
+        boolean isDurable,
+        @Nullable Duration runsAfter,
+        JobPolicy policy,
+        MethodInvoker invoker,
+        BiFunction<String, byte[], @Nullable Object[]> arguments) {}

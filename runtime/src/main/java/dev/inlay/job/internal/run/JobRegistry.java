@@ -1,0 +1,239 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.internal.call.StoredContext;
+import dev.inlay.job.JobMethodStatus;
+import dev.inlay.job.JobRun;
+import dev.inlay.job.TaskCall;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.HistoryLimits;
+import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.job.internal.trigger.NameTable;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.scheduler.DueJob;
+import dev.inlay.scheduler.JobHandler;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.time.Durations;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/** The job methods and handlers of this instance. The starter gets it as a client of the runtime, and fills it before jobs start. Thread-safe. */
+public final class JobRegistry {
+
+    /** Either a method or a function. */
+    public record Handler(
+            @Nullable MethodRunner method, @Nullable JobHandler function) {}
+
+    private final JobScheduler scheduler;
+    private final TimeSource time;
+    private final NameTable<Handler> handlers = new NameTable<>();
+    private final Map<String, MethodRunner> methods = new ConcurrentHashMap<>();
+    private final List<Consumer<JobRun>> listeners = new CopyOnWriteArrayList<>();
+    private final Disposable.Swap nextOffer = Disposables.swap();
+    private volatile @Nullable TaskRecorder recorder;
+    private volatile @Nullable StoredContext context;
+    private volatile @Nullable HistoryLimits history;
+    private volatile @Nullable RunReporter reporter;
+    private volatile boolean isStopped;
+    private @Nullable Instant firstStart;
+
+    public JobRegistry(JobScheduler scheduler, TimeSource time) {
+        this.scheduler = scheduler;
+        this.time = time;
+    }
+
+    public void add(JobDefinition method) {
+        MethodRunner runner = new MethodRunner(method, this, time);
+        methods.put(method.name(), runner);
+        method.jobs().forEach(pattern -> handlers.putForPattern(pattern, new Handler(runner, null)));
+    }
+
+    public void put(String name, JobHandler function) {
+        handlers.put(name, new Handler(null, function));
+    }
+
+    public void putForPrefix(String prefix, JobHandler function) {
+        handlers.putForPrefix(prefix, new Handler(null, function));
+    }
+
+    public void setRecorder(TaskRecorder recorder) {
+        this.recorder = recorder;
+    }
+
+    public void setContext(StoredContext context) {
+        this.context = context;
+    }
+
+    public void setHistory(HistoryLimits history) {
+        this.history = history;
+    }
+
+    /** @param listener gets each run of this instance when it has ended, and must not block */
+    public void onRun(Consumer<JobRun> listener) {
+        listeners.add(listener);
+    }
+
+    public boolean isEmpty() {
+        return handlers.isEmpty() && methods.isEmpty();
+    }
+
+    /** A task has only the method that it names, and only if that is marked for tasks. */
+    public @Nullable Handler handlerOf(String job) {
+        String ofTask = TaskNames.methodOf(job);
+        if (ofTask == null) {
+            return handlers.get(job);
+        }
+        MethodRunner method = methods.get(ofTask);
+        return method != null && method.definition().isDurable() ? new Handler(method, null) : null;
+    }
+
+    public String methodNameOf(String job) {
+        Handler handler = handlerOf(job);
+        MethodRunner method = handler == null ? null : handler.method();
+        return method != null
+                ? method.definition().name()
+                : Objects.requireNonNullElse(TaskNames.methodOf(job), JobMethodStatus.OTHER);
+    }
+
+    /** In their order. */
+    public Set<String> methodNames() {
+        return new TreeSet<>(methods.keySet());
+    }
+
+    public <T> TaskRecorder.Recorded record(Class<T> type, TaskCall<T> call) {
+        TaskRecorder current = recorder;
+        if (current == null) {
+            throw new IllegalArgumentException("no bean of the type " + type.getSimpleName()
+                    + " has a method with @Durable (cure: annotate the method that the task calls)");
+        }
+        return current.record(type, call);
+    }
+
+    public Map<String, String> captureContext(ContextView caller) {
+        StoredContext current = context;
+        return current == null ? Map.of() : current.capture(caller);
+    }
+
+    public HistoryLimits history() {
+        return Objects.requireNonNullElse(history, HistoryLimits.DEFAULT);
+    }
+
+    public <Q, A> Mono<A> control(ControlCall<Q, A> operation, Q request) {
+        return Mono.defer(() -> {
+            JobControl control = scheduler.extension(JobControl.class);
+            return control == null
+                    ? Mono.error(new JobSchedulerException(
+                            JobSchedulerException.Reason.DISABLED, "scheduler clients are disabled", null))
+                    : control.call(operation, request);
+        });
+    }
+
+    /** Keeps a run for the duration of its work. */
+    public Mono<Void> track(
+            DueJob job, @Nullable Attempt attempt, String method, Function<ActiveRun, Mono<Void>> work) {
+        RunReporter runs = reporter();
+        return Mono.using(
+                () -> runs.add(new ActiveRun(job, attempt, method, time)),
+                run -> {
+                    if (isStopped && attempt != null) {
+                        run.handBack();
+                    }
+                    return work.apply(run);
+                },
+                run -> {
+                    JobRun ended = runs.remove(run);
+                    if (ended != null) {
+                        listeners.forEach(listener -> listener.accept(ended));
+                    }
+                });
+    }
+
+    /** Created on demand, so that an application without jobs does not pay for it. */
+    private synchronized RunReporter reporter() {
+        RunReporter current = reporter;
+        if (current == null) {
+            current = new RunReporter(this, time);
+            reporter = current;
+        }
+        return current;
+    }
+
+    /** Tells the scheduler about the runs of this instance now. Never fails. */
+    public Mono<Void> report() {
+        return withReporter(RunReporter::report);
+    }
+
+    private Mono<Void> withReporter(Function<RunReporter, Mono<Void>> call) {
+        return Mono.defer(() -> {
+            RunReporter current = reporter;
+            return current == null ? Mono.empty() : call.apply(current);
+        });
+    }
+
+    /** Before the scheduler delivers jobs. */
+    public void start() {
+        isStopped = false;
+        if (!methods.isEmpty()) {
+            // Lets it look up the name of the host before the first run.
+            reporter();
+            offer();
+        }
+    }
+
+    /** Offers the methods to the scheduler, and does so again when the next initial delay is over. */
+    private synchronized void offer() {
+        Instant now = time.now();
+        firstStart = firstStart == null || firstStart.isAfter(now) ? now : firstStart;
+        Duration uptime = Duration.between(firstStart, now);
+        MethodOffer.Receiver receiver = scheduler.extension(MethodOffer.Receiver.class);
+        if (receiver != null) {
+            receiver.offer(methods.values().stream()
+                    .map(method -> method.offer(uptime))
+                    .toList());
+        }
+        methods.values().stream()
+                .flatMap(method -> Stream.ofNullable(method.definition().runsAfter()))
+                .filter(delay -> delay.compareTo(uptime) > 0)
+                .min(Duration::compareTo)
+                .ifPresent(delay -> nextOffer.update(time.detachedScheduler()
+                        .schedule(
+                                this::offer,
+                                Durations.nanosUntil(now, now.plus(delay.minus(uptime))),
+                                TimeUnit.NANOSECONDS)));
+    }
+
+    /** After the scheduler has stopped to deliver jobs: returns those that still wait here. */
+    public Mono<Void> stop() {
+        return Mono.fromRunnable(() -> isStopped = true)
+                .then(withReporter(runs -> Mono.fromRunnable(runs::handBackWaiting)));
+    }
+
+    /** Between two tests. */
+    public Mono<Void> reset() {
+        return withReporter(RunReporter::reset)
+                .doOnSuccess(done -> methods.values().forEach(MethodRunner::reset));
+    }
+
+    public Mono<Void> close() {
+        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(nextOffer::dispose);
+    }
+}

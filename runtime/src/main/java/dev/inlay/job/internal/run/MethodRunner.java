@@ -1,0 +1,138 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.app.JobMessages;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.call.Invocation;
+import dev.inlay.internal.schedule.Outcome;
+import dev.inlay.internal.schedule.OutcomeException;
+import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.StartRate;
+import dev.inlay.job.internal.control.TriggerRef;
+import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/** Takes the triggers of one job method through its rate limit and its admission, calls it, and decides on retries. Thread-safe. */
+public final class MethodRunner {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MethodRunner.class);
+
+    /** After a longer wait in this instance, the store is asked whether the job was deleted, replaced or paused meanwhile. */
+    private static final Duration MAX_UNCHECKED_WAIT = Duration.ofMillis(250);
+
+    /** No instance can crash and have its trigger delivered again much faster. */
+    private static final Duration MIN_REDELIVERY = Duration.ofSeconds(1);
+
+    private final JobDefinition definition;
+    private final JobRegistry registry;
+    private final TimeSource time;
+    private final @Nullable RateGate rate;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    MethodRunner(JobDefinition definition, JobRegistry registry, TimeSource time) {
+        Duration interval = definition.policy().startInterval();
+        this.definition = definition;
+        this.registry = registry;
+        this.time = time;
+        this.rate = interval == null ? null : new RateGate(new StartRate(definition.name(), interval), registry, time);
+    }
+
+    public JobDefinition definition() {
+        return definition;
+    }
+
+    MethodOffer offer(Duration uptime) {
+        Duration delay = definition.runsAfter();
+        int capacity = delay != null && delay.compareTo(uptime) <= 0
+                ? definition.invoker().capacity()
+                : 0;
+        return new MethodOffer(
+                definition.name(),
+                definition.jobs(),
+                capacity,
+                definition.policy().concurrency());
+    }
+
+    void reset() {
+        if (rate != null) {
+            rate.reset();
+        }
+    }
+
+    /** @param observed wraps the call of the method, without the wait before it */
+    public Mono<Void> run(ActiveRun run, UnaryOperator<Mono<Void>> observed) {
+        String trigger = run.triggerId();
+        Mono<Void> call = run.execute(observed.apply(Mono.defer(() -> invoke(run))));
+        if (trigger == null) {
+            warnOfOtherScheduler();
+            // Dapr's scheduler would count a trigger that is handed back as a failed attempt.
+            return admit(call);
+        }
+        Mono<Void> check = checkAfterWait(
+                new TriggerRef(definition.name(), run.name(), trigger, run.job().isRetry()));
+        Mono<Boolean> attempt =
+                call.onErrorMap(failure -> withRetry(run, failure)).thenReturn(true);
+        Function<Mono<Boolean>, Mono<Boolean>> admitted = mayStart -> admit(check.then(mayStart)
+                .onErrorMap(JobSchedulerException.class, UndeliveredException::new)
+                .flatMap(may -> may ? attempt : Mono.empty()));
+        return Mono.firstWithSignal(
+                run.abandoned(), (rate == null ? admitted.apply(Mono.just(true)) : rate.pass(admitted)).then());
+    }
+
+    private <T> Mono<T> admit(Mono<T> work) {
+        return definition.invoker().admit(definition.policy().priority(), work);
+    }
+
+    private Mono<Void> checkAfterWait(TriggerRef trigger) {
+        long arrived = time.nanoTime();
+        // In a test, other jobs can run for long while the clock stands still.
+        boolean isControlled = time.uncontrolled() != time;
+        return Mono.defer(() -> !isControlled && time.since(arrived).compareTo(MAX_UNCHECKED_WAIT) < 0
+                ? Mono.empty()
+                : registry.control(ControlCall.MAY_START, trigger)
+                        .flatMap(may -> may ? Mono.empty() : Mono.error(new OutcomeException(Outcome.RETURNED))));
+    }
+
+    private Mono<Void> invoke(ActiveRun run) {
+        JobData data = run.job().data();
+        boolean mayBeRepeat =
+                run.triggerId() == null || run.dueTime().plus(MIN_REDELIVERY).isBefore(time.now());
+        Invocation invocation = new Invocation(
+                run.workId(),
+                mayBeRepeat,
+                DataTypes.contextOf(data.type()),
+                definition.policy().timeout(),
+                run.stopped(),
+                run::enter);
+        return definition
+                .invoker()
+                .invoke(invocation, definition.arguments().apply(run.name(), JobMessages.body(data)));
+    }
+
+    private Throwable withRetry(ActiveRun run, Throwable failure) {
+        return failure instanceof OutcomeException || failure instanceof UndeliveredException
+                ? failure
+                : new OutcomeException(new Outcome(
+                        Outcome.Kind.FAILED,
+                        ErrorMessages.of(failure),
+                        definition.policy().after(run.attempt(), failure)));
+    }
+
+    private void warnOfOtherScheduler() {
+        if ((definition.policy().needsOwnScheduler() || definition.runsAfter() == null) && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "The scheduler is Dapr's or that of an earlier release. For the job method '{}', it retries by the failure policy of each job, and ignores noRetryFor, concurrency, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
+                    definition.name());
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.Alarm;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.concurrent.RateLimit;
+import dev.inlay.internal.host.HostNames;
+import dev.inlay.job.JobRun;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.RunReport;
+import dev.inlay.message.RandomIds;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Tells the scheduler about the runs of this instance, once a second while there are some, and stops those that were cancelled. No job
+ * waits for a report, so a crash loses the history of its last second. Thread-safe.
+ */
+final class RunReporter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunReporter.class);
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** Of the runs that have ended and are not reported yet. Past it, the oldest are dropped. */
+    private static final long MAX_BYTES = 2 << 20;
+
+    /** A run apart from its texts. */
+    private static final int RUN_BYTES = 300;
+
+    /** So that the document of an instance fits into every store. */
+    private static final int MAX_RUNNING = 500;
+
+    private final JobRegistry registry;
+    private final TimeSource time;
+    private final String id = RandomIds.uuid();
+    private final Set<ActiveRun> active = ConcurrentHashMap.newKeySet();
+    private final Limiter reports;
+    private final Alarm alarm;
+    private final RateLimit warnings;
+    private final Deque<JobRun> ended = new ArrayDeque<>();
+    private volatile String instance = withProcess(Objects.toString(System.getenv("HOSTNAME"), "localhost"));
+    private long bytes;
+
+    /** Null if it is not known what the scheduler has. */
+    private RunReport.@Nullable Active reported = RunReport.Active.NONE;
+
+    private Instant reportedAt = Instant.EPOCH;
+    private boolean isFirst = true;
+    private final AtomicBoolean isReporting = new AtomicBoolean();
+
+    RunReporter(JobRegistry registry, TimeSource time) {
+        this.registry = registry;
+        this.time = time;
+        this.reports = new Limiter("the reports of runs", 1, QueueLimit.STANDARD, time.detachedScheduler());
+        this.alarm = new Alarm(this::ring, Duration.ZERO, time);
+        this.warnings = new RateLimit(Duration.ofMinutes(1), time);
+        // The name service can take seconds.
+        Schedulers.boundedElastic().schedule(() -> instance = withProcess(HostNames.current()));
+    }
+
+    private static String withProcess(String host) {
+        return host + ":" + ProcessHandle.current().pid();
+    }
+
+    ActiveRun add(ActiveRun run) {
+        if (run.triggerId() != null) {
+            active.add(run);
+            reportLater();
+        }
+        return run;
+    }
+
+    /** Returns the run as it has ended; null if it has not begun, or has no result. */
+    @Nullable JobRun remove(ActiveRun run) {
+        JobRun last = run.snapshot(instance);
+        JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
+        synchronized (this) {
+            if (active.remove(run) && result != null && registry.history().maxBytes() > 0) {
+                boolean hadRoom = bytes <= MAX_BYTES / 4;
+                ended.addLast(result);
+                grow(result);
+                if (hadRoom && bytes > MAX_BYTES / 4) {
+                    alarm.checkIn(0);
+                }
+            }
+        }
+        return result;
+    }
+
+    private void grow(JobRun added) {
+        bytes += sizeOf(added);
+        while (bytes > MAX_BYTES) {
+            bytes -= sizeOf(ended.removeFirst());
+        }
+    }
+
+    private static long sizeOf(JobRun run) {
+        JobRun.Progress progress = run.progress();
+        return (long) RUN_BYTES
+                + run.job().length()
+                + run.method().length()
+                + Objects.toString(run.failure(), "").length()
+                + (progress == null ? 0 : progress.message().length());
+    }
+
+    /** In a test that controls the time, only reads cause reports: a year would have millions. */
+    private void reportLater() {
+        if (time.uncontrolled() == time) {
+            alarm.checkIn(INTERVAL_NANOS);
+        }
+    }
+
+    private void ring() {
+        if (!isReporting.getAndSet(true)) {
+            report().doOnTerminate(() -> {
+                        isReporting.set(false);
+                        if (!isIdle()) {
+                            reportLater();
+                        }
+                    })
+                    .subscribe();
+        }
+    }
+
+    private synchronized boolean isIdle() {
+        return active.isEmpty() && ended.isEmpty() && RunReport.Active.NONE.equals(reported);
+    }
+
+    /** Never fails, and goes on if its caller does not wait. */
+    Mono<Void> report() {
+        Mono<Void> send = Mono.defer(() -> {
+            if (isIdle()) {
+                return Mono.empty();
+            }
+            RunReport report = next();
+            return registry.control(ControlCall.REPORT, report)
+                    .doOnNext(this::stop)
+                    .doOnError(error -> failed(report, error))
+                    .then();
+        });
+        return reports.run(0, send).onErrorComplete().cache();
+    }
+
+    private synchronized RunReport next() {
+        Map<String, JobRun> running = new HashMap<>();
+        Map<String, Integer> waiting = new HashMap<>();
+        for (ActiveRun run : active) {
+            JobRun snapshot = run.snapshot(instance);
+            if (snapshot == null) {
+                waiting.merge(run.method(), 1, Integer::sum);
+            } else if (running.size() < MAX_RUNNING) {
+                running.put(Objects.requireNonNull(run.triggerId()), snapshot);
+            }
+        }
+        RunReport.Active current = new RunReport.Active(running, waiting);
+        Instant now = time.now();
+        boolean isKnown = current.equals(reported)
+                && (active.isEmpty()
+                        || Duration.between(reportedAt, now).abs().compareTo(RunReport.RENEWAL_INTERVAL) < 0);
+        RunReport report = new RunReport(id, isKnown ? null : current, List.copyOf(ended), registry.history(), isFirst);
+        reported = current;
+        reportedAt = isKnown ? reportedAt : now;
+        isFirst = false;
+        ended.clear();
+        bytes = 0;
+        return report;
+    }
+
+    private void stop(String[] triggers) {
+        Set<String> cancelled = new HashSet<>(Arrays.asList(triggers));
+        active.stream().filter(run -> cancelled.contains(run.triggerId())).forEach(ActiveRun::cancel);
+    }
+
+    private synchronized void failed(RunReport report, Throwable error) {
+        reported = null;
+        for (int i = report.ended().size() - 1; i >= 0; i--) {
+            ended.addFirst(report.ended().get(i));
+            grow(report.ended().get(i));
+        }
+        reportLater();
+        if (warnings.tryAcquire()) {
+            LOG.warn("The runs of jobs cannot be added to their history yet, retrying: {}", ErrorMessages.of(error));
+        }
+    }
+
+    void handBackWaiting() {
+        active.forEach(ActiveRun::handBack);
+    }
+
+    /** Forgets the runs of a test. */
+    Mono<Void> reset() {
+        return reports.run(0, Mono.fromRunnable(() -> {
+            active.forEach(ActiveRun::cancel);
+            synchronized (this) {
+                active.clear();
+                ended.clear();
+                bytes = 0;
+                reported = RunReport.Active.NONE;
+            }
+        }));
+    }
+
+    void close() {
+        alarm.close();
+    }
+}

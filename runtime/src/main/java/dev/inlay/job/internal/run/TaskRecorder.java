@@ -1,0 +1,14 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.job.TaskCall;
+
+/** Finds out which call a {@link TaskCall} makes. Thread-safe. */
+public interface TaskRecorder {
+
+    /** @param arguments as {@link JobDefinition#arguments} reads them */
+    @SuppressWarnings("ArrayRecordComponent") // Is only passed on.
+    record Recorded(JobDefinition method, byte[] arguments) {}
+
+    /** @throws IllegalArgumentException unless it calls exactly one method that may be enqueued */
+    <T> Recorded record(Class<T> type, TaskCall<T> call);
+}

@@ -1,0 +1,73 @@
+package dev.inlay.job.internal.sql;
+
+import dev.inlay.internal.sql.Row;
+import dev.inlay.job.internal.store.DocumentStore;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.trigger.Micros;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Documents as rows of the table of jobs, so that they need no migration, which a database user may have no right to make. Their keys
+ * follow those of all jobs, where no release looks for one. Their queue is {@code document}, and {@code due_at} is their expiry.
+ */
+record SqlDocuments(JobScope scope, JobWriter writes, JobReader reads) implements DocumentStore {
+
+    private static final String QUEUE = "document";
+
+    private String stored(String key) {
+        return scope.stored(JobScope.AFTER_ALL_KEYS + key);
+    }
+
+    @Override
+    public Mono<List<Document>> read(KeyRange range, int limit) {
+        String sql = "select job_key, data from " + scope.jobs() + JobRows.IN_RANGE + " order by job_key limit ?";
+        return reads.read(
+                session -> session.query(sql, this::document, stored(range.from()), stored(range.to()), limit));
+    }
+
+    private Document document(Row row) {
+        return new Document(
+                scope.key(row, "job_key").substring(JobScope.AFTER_ALL_KEYS.length()),
+                new String(row.require("data", byte[].class), StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Mono<Boolean> write(String key, @Nullable String expected, String content, Instant expiry) {
+        byte[] data = content.getBytes(StandardCharsets.UTF_8);
+        Update update = expected == null || expected.isEmpty()
+                ? new Update(
+                        "insert into " + scope.jobs() + " (" + JobRows.ALL + ") values (?, 0, 0, 0, ?, ?, 0, 0, ?, ?)"
+                                + (expected == null ? JobRows.OR_REPLACE : " on conflict (job_key) do nothing"),
+                        () -> new Object[] {stored(key), scope.stored(QUEUE), Micros.of(expiry), new byte[0], data})
+                : new Update(
+                        "update " + scope.jobs() + " set data = ?, due_at = ? where job_key = ? and data = ?",
+                        () -> new Object[] {
+                            data, Micros.of(expiry), stored(key), expected.getBytes(StandardCharsets.UTF_8)
+                        });
+        return execute(update, data.length).map(changed -> changed > 0);
+    }
+
+    @Override
+    public Mono<Void> delete(KeyRange range) {
+        return delete(JobRows.IN_RANGE, stored(range.from()), stored(range.to()));
+    }
+
+    @Override
+    public Mono<Void> expire(Instant now) {
+        return delete(" where queue = ? and due_at <= ?", scope.stored(QUEUE), Micros.of(now));
+    }
+
+    private Mono<Void> delete(String condition, Object... parameters) {
+        return execute(new Update("delete from " + scope.jobs() + condition, () -> parameters), 0)
+                .then();
+    }
+
+    /** Replicas write the same documents, so their shared transactions could deadlock. SQLite has one writer. */
+    private Mono<Long> execute(Update update, long bytes) {
+        return scope.isPostgres() ? reads.updateAlone(update) : writes.update(update, bytes);
+    }
+}

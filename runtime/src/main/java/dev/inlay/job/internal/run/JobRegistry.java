@@ -123,7 +123,8 @@ public final class JobRegistry {
         TaskRecorder current = recorder;
         if (current == null) {
             throw new IllegalArgumentException("no bean of the type " + type.getSimpleName()
-                    + " has a method with @Durable (cure: annotate the method that the task calls)");
+                    + " has a method with @Durable, or the beans are still being created (cure: annotate the method"
+                    + " that the task calls; enqueue in an ApplicationRunner instead of a constructor or @PostConstruct)");
         }
         return current.record(type, call);
     }

@@ -46,26 +46,26 @@ final class DeclaredSchedule {
                     "zone is '" + zone + "' (expected: only with a cron expression that names no time zone)");
         }
         String schedule = cron.isEmpty()
-                ? JobOptions.every(period(every)).schedule()
+                ? JobOptions.every(duration("every", every)).schedule()
                 : zone.isEmpty() ? cron : "TZ=" + zone + " " + cron;
         TriggerTimes.of(schedule, null, null, null, TimeSource.system().now(), ZoneOffset.UTC);
         return schedule;
     }
 
-    private static String resolve(String text, StringValueResolver texts) {
+    static String resolve(String text, StringValueResolver texts) {
         return Objects.requireNonNullElse(texts.resolveStringValue(text), "").strip();
     }
 
-    private static Duration period(String text) {
+    static Duration duration(String attribute, String text) {
         Duration period;
         try {
             period = text.matches("(\\d+[hms]){2,}") ? Durations.parse(text) : DurationStyle.detectAndParse(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "every is '" + text + "' (expected: a duration, as 30s, 1h30m, 7d or PT5M)", e);
+                    attribute + " is '" + text + "' (expected: a duration, as 30s, 1h30m, 7d or PT5M)", e);
         }
         if (period.isNegative() || period.isZero()) {
-            throw new IllegalArgumentException("every is '" + text + "' (expected: more than zero)");
+            throw new IllegalArgumentException(attribute + " is '" + text + "' (expected: more than zero)");
         }
         return period;
     }

@@ -1,14 +1,14 @@
 package dev.inlay.spring.job;
 
+import dev.inlay.codec.JsonCodec;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobName;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
-import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
-import reactor.core.publisher.Mono;
 
 /**
  * A method with {@link Job @Job}, and what its parameters get.
@@ -52,15 +52,16 @@ record JobMethod(BeanMethod method, int nameIndex, int dataIndex) {
         return dataIndex >= 0;
     }
 
-    Type dataType() {
-        return hasData() ? method.method().getGenericParameterTypes()[dataIndex] : Object.class;
-    }
-
-    Mono<Void> call(String name, @Nullable Object data) {
+    @Nullable Object[] arguments(String name, byte[] body, JsonCodec json) {
+        Object data = hasData() && body.length > 0
+                ? json.decode(
+                        body,
+                        GenericTypeResolver.resolveType(method.parameters().get(dataIndex), method.beanClass()))
+                : null;
         @Nullable Object[] arguments = new Object[Math.max(nameIndex, dataIndex) + 1];
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = i == nameIndex ? name : data;
         }
-        return method.call(arguments);
+        return arguments;
     }
 }

@@ -2,32 +2,33 @@ package dev.inlay.spring.job;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.codec.TypeRef;
-import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.call.StoredContext;
+import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
-import dev.inlay.job.JobClient;
-import dev.inlay.scheduler.JobKey;
-import dev.inlay.scheduler.JobNames;
-import dev.inlay.scheduler.JobTarget;
+import dev.inlay.job.internal.control.HistoryLimits;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.method.BeanMethod;
-import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.method.MethodKind;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import org.springframework.beans.BeansException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.StringValueResolver;
 
-/** Lets {@link JobClient} call the methods with {@link Job @Job}, and collects the schedules that they declare. */
+/** Registers the methods with {@link Job @Job} and {@link Durable @Durable}, and collects the schedules that they declare. */
 @InternalApi
-public final class JobMethods implements MethodKind<Job> {
-
-    /** At the end of a name, stands for any text. */
-    private static final String ANY = "*";
+public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
 
     private final StringValueResolver texts;
     private final StringValueResolver expressions;
-    private final Map<String, JobMethod> methods = new HashMap<>();
-    private final Map<String, String> schedules = new HashMap<>();
+    private final List<AnnotatedJob> unregistered = new ArrayList<>();
+    private Map<String, String> schedules = Map.of();
+    private @Nullable ListableBeanFactory beans;
 
     /** @param texts replaces placeholders */
     public JobMethods(StringValueResolver texts) {
@@ -50,60 +51,53 @@ public final class JobMethods implements MethodKind<Job> {
 
     @Override
     public void add(BeanMethod method, Job job) {
-        JobMethod handler = JobMethod.of(method);
-        boolean isDeclared = DeclaredSchedule.isPresent(job);
-        if (job.value().isEmpty() && !isDeclared) {
-            throw invalid(method, "has no name (expected: the name of its job, or a schedule in cron or every)");
-        }
-        String name = job.value().isEmpty()
-                ? method.method().getDeclaringClass().getSimpleName() + "."
-                        + method.method().getName()
-                : String.valueOf(texts.resolveStringValue(job.value()));
-        JobMethod other = methods.put(name, handler);
-        if (other != null) {
-            throw invalid(
-                    method,
-                    "is for the job '" + name + "', as " + other.method() + " is (expected: one method for each job)");
-        }
-        if (isDeclared) {
-            declare(name, handler, job);
-        }
+        unregistered.add(new AnnotatedJob(method, job));
     }
 
-    private void declare(String name, JobMethod handler, Job job) {
-        BeanMethod method = handler.method();
-        if (name.endsWith(ANY)) {
-            throw invalid(method, "has a schedule and the pattern '" + name + "' (expected: the name of one job)");
-        }
-        if (handler.hasData()) {
-            throw invalid(
-                    method, "has a schedule and a parameter for data (expected: none; a declared job has no data)");
-        }
-        try {
-            JobNames.check(new JobKey(JobTarget.APPLICATION, name));
-            String schedule = DeclaredSchedule.of(job, expressions);
-            if (schedule != null) {
-                schedules.put(name, schedule);
+    @Override
+    public void setBeanFactory(BeanFactory beans) {
+        this.beans = (ListableBeanFactory) beans;
+    }
+
+    /** The methods with {@link Durable @Durable}, whose names must differ from those of the others. */
+    public MethodKind<Durable> durable() {
+        return new MethodKind<>() {
+            @Override
+            public Class<Durable> annotation() {
+                return Durable.class;
             }
-        } catch (IllegalArgumentException | BeansException e) {
-            throw invalid(method, "cannot be scheduled: " + ErrorMessages.of(e));
-        }
-    }
 
-    private static InvalidMethodException invalid(BeanMethod method, String problem) {
-        return new InvalidMethodException(method, Job.class, problem);
+            @Override
+            public void add(BeanMethod method, Durable durable) {
+                unregistered.add(new AnnotatedJob(method, durable));
+            }
+
+            @Override
+            public void register(InlayRuntime runtime) {
+                JobMethods.this.register(runtime);
+            }
+        };
     }
 
     @Override
     public void register(InlayRuntime runtime) {
-        JobClient jobs = runtime.client(JobClient.class);
-        methods.forEach((name, method) -> {
-            TypeRef<?> type = TypeRef.ofUnknown(method.dataType());
-            jobs.handle(name, type, data -> method.call(name, data));
-            if (name.endsWith(ANY)) {
-                jobs.handleAll(name.substring(0, name.length() - ANY.length()), type, method::call);
-            }
-        });
+        if (!unregistered.isEmpty()) {
+            configure(runtime);
+            schedules = new JobRegistration(Objects.requireNonNull(beans), expressions, runtime)
+                    .register(unregistered, texts);
+            unregistered.clear();
+        }
+    }
+
+    /** Applies the settings that also concern the jobs without a method. */
+    public void configure(InlayRuntime runtime) {
+        BeanFactory factory = Objects.requireNonNull(beans);
+        JobRegistry registry = runtime.client(JobRegistry.class);
+        InlayProperties.JobHistory history =
+                factory.getBean(InlayProperties.class).jobs().history();
+        registry.setHistory(
+                new HistoryLimits(history.maxAge(), history.maxSize().toBytes()));
+        factory.getBeanProvider(StoredContext.class).ifAvailable(registry::setContext);
     }
 
     /** The declared schedules, by the names of their jobs. */

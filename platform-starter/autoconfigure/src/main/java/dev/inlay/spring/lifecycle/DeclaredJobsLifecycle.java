@@ -39,7 +39,10 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
     @Override
     public void onApplicationEvent(ApplicationStartedEvent event) {
         if (event.getApplicationContext() == context) {
-            runtime.ifAvailable(available -> apply(available.client(DeclaredJobs.class)));
+            runtime.ifAvailable(available -> {
+                methods.configure(available);
+                apply(available.client(DeclaredJobs.class));
+            });
         }
     }
 

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * The codec of workflows. It reads each value back before that is stored. A value is written as the application's mapper writes it, and gets the
  * additions of {@link Variant#EXTENDED} only if it would not arrive without them. Thread-safe.
  */
-final class Values implements JsonCodec {
+public final class Values implements JsonCodec {
 
     private static final Set<Type> SCALARS =
             Set.of(String.class, int.class, Integer.class, long.class, Long.class, boolean.class, Boolean.class);
@@ -35,6 +35,11 @@ final class Values implements JsonCodec {
         this.extended = CodecVariants.of(application, Variant.EXTENDED);
         this.appId = appId;
         this.isStrict = isStrict;
+    }
+
+    /** Refuses a value that would not arrive as it was sent. */
+    public static JsonCodec strict(JsonCodec application) {
+        return new Values(application, "", true);
     }
 
     /** Whether all variants convert the type alike, and without a loss. */

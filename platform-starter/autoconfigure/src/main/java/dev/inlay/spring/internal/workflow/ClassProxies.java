@@ -8,7 +8,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 
 /** Spring's proxies, which have no target here. */
-record ClassProxies(@Nullable ClassLoader loader) implements Proxies {
+public record ClassProxies(@Nullable ClassLoader loader) implements Proxies {
 
     @Override
     public <T> T create(Class<T> type, InvocationHandler handler) {

@@ -1,0 +1,88 @@
+package dev.inlay.spring.job;
+
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.job.internal.run.JobPolicy;
+import dev.inlay.workflow.internal.typed.QueueSettings;
+import java.lang.annotation.Annotation;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.util.StringValueResolver;
+
+/** Reads the attributes that {@code @Job} and {@code @Durable} have in common. */
+final class DeclaredPolicy {
+
+    private static final Duration MAX_DURATION = Duration.ofDays(36_500);
+
+    private final MergedAnnotation<?> attributes;
+    private final StringValueResolver texts;
+
+    private DeclaredPolicy(Annotation annotation, StringValueResolver texts) {
+        this.attributes = MergedAnnotation.from(annotation);
+        this.texts = texts;
+    }
+
+    /**
+     * @param defaultAttempts for an annotation that sets neither attempts nor a back-off
+     * @throws IllegalArgumentException if a value is invalid; the message says why
+     */
+    static JobPolicy of(Annotation annotation, int defaultAttempts, StringValueResolver texts) {
+        return new DeclaredPolicy(annotation, texts).read(defaultAttempts);
+    }
+
+    private JobPolicy read(int defaultAttempts) {
+        Duration first = duration("backoff");
+        Duration max = duration("maxBackoff");
+        int attempts = count("attempts");
+        if (attempts == 0) {
+            attempts = first == null && max == null ? defaultAttempts : JobPolicy.DEFAULT_ATTEMPTS;
+        }
+        String rate = text("rate");
+        return new JobPolicy(
+                attempts,
+                backoff(first, max),
+                Stream.of(attributes.getClassArray("noRetryFor"))
+                        .<Class<? extends Throwable>>map(type -> type.asSubclass(Throwable.class))
+                        .toList(),
+                duration("timeout"),
+                count("concurrency"),
+                rate.isEmpty() ? null : QueueSettings.of(null, null, rate).interval(),
+                attributes.getInt("priority"));
+    }
+
+    private Backoff backoff(@Nullable Duration first, @Nullable Duration max) {
+        if (first != null && max != null && first.compareTo(max) > 0) {
+            throw new IllegalArgumentException("maxBackoff is '" + text("maxBackoff")
+                    + "' (expected: at least the backoff of " + text("backoff") + ")");
+        }
+        Backoff standard = JobPolicy.DEFAULT_BACKOFF;
+        Duration initial = Objects.requireNonNullElse(first, standard.first());
+        return new Backoff(
+                initial, max == null ? Collections.max(List.of(initial, standard.max())) : max, standard.multiplier());
+    }
+
+    private int count(String name) {
+        int value = attributes.getInt(name);
+        if (value < 0) {
+            throw new IllegalArgumentException(name + " is " + value + " (expected: 0 or more)");
+        }
+        return value;
+    }
+
+    private @Nullable Duration duration(String name) {
+        String text = text(name);
+        Duration value = text.isEmpty() ? null : DeclaredSchedule.duration(name, text);
+        if (value != null && value.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException(name + " is '" + text + "' (expected: at most 100 years)");
+        }
+        return value;
+    }
+
+    private String text(String name) {
+        return DeclaredSchedule.resolve(attributes.getString(name), texts);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.inlay.spring.job;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.Durable;
+import dev.inlay.job.Job;
+import dev.inlay.job.internal.run.JobDefinition;
+import dev.inlay.job.internal.run.JobPolicy;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.call.Invokers;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.typed.Values;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.StringValueResolver;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Turns the annotated methods into the job methods of the runtime. Only for the thread that starts the application. */
+final class JobRegistration {
+
+    /** Leaves room for the prefix and the key in the name of a task. */
+    private static final int MAX_DURABLE_NAME = 200;
+
+    private final ListableBeanFactory beans;
+    private final StringValueResolver expressions;
+    private final JobRegistry registry;
+    private final MethodSelection selection;
+    private final JsonCodec json;
+    private final Supplier<JsonCodec> checkedJson;
+    private final Map<String, AnnotatedJob> owners = new HashMap<>();
+    private final List<ProxyRecorder.Target> targets = new ArrayList<>();
+    private final Map<String, String> schedules = new HashMap<>();
+
+    JobRegistration(ListableBeanFactory beans, StringValueResolver expressions, InlayRuntime runtime) {
+        InlayProperties.Jobs settings = beans.getBean(InlayProperties.class).jobs();
+        JsonCodec codec = runtime.client(LazyWorkflows.class).context().json();
+        this.beans = beans;
+        this.expressions = expressions;
+        this.registry = runtime.client(JobRegistry.class);
+        this.selection = new MethodSelection(settings.include(), settings.exclude());
+        this.json = codec;
+        this.checkedJson = SingletonSupplier.of(() -> Values.strict(codec));
+    }
+
+    /**
+     * @param texts replaces placeholders in names
+     * @return the schedules that the methods declare
+     */
+    Map<String, String> register(List<AnnotatedJob> methods, StringValueResolver texts) {
+        for (AnnotatedJob method : methods) {
+            try {
+                String name = MethodNames.of(method, methods, texts);
+                reserve(name, method);
+                registry.add(
+                        method.annotation() instanceof Job job ? ofJob(name, method, job) : ofDurable(name, method));
+            } catch (IllegalArgumentException | BeansException e) {
+                throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
+            }
+        }
+        registry.setRecorder(new ProxyRecorder(targets));
+        selection.warnOfUnused(registry.methodNames());
+        return schedules;
+    }
+
+    private void reserve(String name, AnnotatedJob method) {
+        AnnotatedJob other = owners.put(name, method);
+        if (other == null) {
+            return;
+        }
+        throw method.invalid(
+                method.annotation() instanceof Job
+                        ? "is for the job '" + name + "', as " + other.method()
+                                + " is (expected: one method for each job)"
+                        : "has the name '" + name + "', as " + other.method().signature()
+                                + " has (cure: give one of them another name, as in @Durable(\"send-reminder\"))");
+    }
+
+    private JobDefinition ofJob(String name, AnnotatedJob method, Job job) {
+        if (AnnotatedElementUtils.hasAnnotation(method.method().method(), Durable.class)) {
+            throw method.invalid("also has @Durable (expected: only one of them)");
+        }
+        JobMethod handler = JobMethod.of(method.method());
+        JobPolicy policy = DeclaredPolicy.of(job, 0, expressions);
+        if (!method.isHandler()) {
+            if (name.endsWith("*")) {
+                throw method.invalid("has a schedule and the pattern '" + name + "' (expected: the name of one job)");
+            }
+            if (handler.hasData()) {
+                throw method.invalid(
+                        "has a schedule and a parameter for data (expected: none; a declared job has no data)");
+            }
+            MethodNames.check(name);
+            String schedule = DeclaredSchedule.of(job, expressions);
+            if (schedule != null) {
+                schedules.put(name, schedule);
+            }
+        }
+        String stored = MethodNames.storable(name);
+        return new JobDefinition(
+                stored,
+                List.of(name),
+                false,
+                selection.has(stored) ? Duration.ZERO : null,
+                policy,
+                Invokers.of(method.method(), false),
+                (due, data) -> handler.arguments(due, data, json));
+    }
+
+    private JobDefinition ofDurable(String name, AnnotatedJob method) {
+        MethodNames.check(name);
+        if (name.length() > MAX_DURABLE_NAME || name.endsWith("*")) {
+            throw method.invalid("has the name '" + name + "' (expected: at most " + MAX_DURABLE_NAME
+                    + " characters, and no * at the end)");
+        }
+        boolean isScheduled = !method.scheduled().isEmpty();
+        if (!isScheduled && (method.method().method().getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
+            throw method.invalid("is private or static, so it cannot be enqueued (cure: remove that modifier)");
+        }
+        JobPolicy policy =
+                DeclaredPolicy.of(method.annotation(), isScheduled ? 1 : JobPolicy.DEFAULT_ATTEMPTS, expressions);
+        TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
+        JobDefinition definition = new JobDefinition(
+                name,
+                List.of(),
+                true,
+                selection.has(name) ? Duration.ZERO : null,
+                policy,
+                Invokers.of(method.method(), true),
+                (due, data) -> arguments.read(data));
+        targets.add(new ProxyRecorder.Target(method, definition, arguments));
+        return definition;
+    }
+}

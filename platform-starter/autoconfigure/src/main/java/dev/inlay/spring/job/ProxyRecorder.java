@@ -1,0 +1,122 @@
+package dev.inlay.spring.job;
+
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.TaskCall;
+import dev.inlay.job.internal.run.JobDefinition;
+import dev.inlay.job.internal.run.TaskRecorder;
+import dev.inlay.spring.internal.workflow.ClassProxies;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import reactor.core.publisher.Mono;
+
+/** Records the call of a task on a proxy without a target. Thread-safe. */
+final class ProxyRecorder implements TaskRecorder {
+
+    /** A method that tasks may call. */
+    record Target(AnnotatedJob job, JobDefinition definition, TaskArguments arguments) {}
+
+    /** What the function on this thread has called. */
+    private static final ThreadLocal<@Nullable List<Recorded>> CALLS = new ThreadLocal<>();
+
+    private final List<Target> targets;
+    private final Map<Class<?>, Object> proxies = new ConcurrentHashMap<>();
+
+    ProxyRecorder(List<Target> targets) {
+        this.targets = List.copyOf(targets);
+    }
+
+    @Override
+    public <T> Recorded record(Class<T> type, TaskCall<T> call) {
+        T proxy = type.cast(proxies.computeIfAbsent(type, this::createProxy));
+        List<Recorded> outer = CALLS.get();
+        List<Recorded> calls = new ArrayList<>(1);
+        CALLS.set(calls);
+        try {
+            call.call(proxy);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalArgumentException("the function of the task has failed: " + ErrorMessages.of(e), e);
+        } finally {
+            CALLS.set(outer);
+        }
+        if (calls.size() != 1) {
+            throw new IllegalArgumentException(
+                    "the function of the task makes " + calls.size() + " calls of " + type.getSimpleName()
+                            + " (expected: one call of a method with @Durable on its parameter, as in mails -> mails.send(id))");
+        }
+        return calls.get(0);
+    }
+
+    private Object createProxy(Class<?> type) {
+        List<Target> candidates = targets.stream()
+                .filter(target -> type.isAssignableFrom(target.job().beanClass()))
+                .toList();
+        if (candidates.isEmpty()) {
+            throw new IllegalArgumentException("no bean of the type " + type.getSimpleName()
+                    + " has a method with @Durable (cure: annotate the method that the task calls)");
+        }
+        if (Modifier.isFinal(type.getModifiers()) || type.isSealed()) {
+            throw new IllegalArgumentException(
+                    type.getSimpleName()
+                            + " is final or sealed, so no proxy can record its calls (cure: remove that modifier, or name an interface of the bean; in Kotlin, use the compiler plugin kotlin-spring)");
+        }
+        for (Target target : candidates) {
+            Method method = target.job().method().method();
+            if (method.getDeclaringClass().isAssignableFrom(type) && !canOverride(type, method)) {
+                throw new IllegalArgumentException(
+                        "a proxy of " + type.getSimpleName() + " would run "
+                                + target.job().method()
+                                + " instead of recording its call (cure: make that method public, and neither final nor static)");
+            }
+        }
+        Map<Method, Target> found = new ConcurrentHashMap<>();
+        return new ClassProxies(type.getClassLoader()).create(type, (proxy, method, arguments) -> {
+            List<Recorded> calls = CALLS.get();
+            if (calls == null) {
+                throw new IllegalStateException(
+                        "the proxy of a task was called outside of the function that has got it");
+            }
+            Target target = found.computeIfAbsent(method, called -> select(type, called, candidates));
+            calls.add(new Recorded(target.definition(), target.arguments().write(arguments)));
+            return method.getReturnType() == Mono.class ? Mono.empty() : TaskArguments.zeroOf(method.getReturnType());
+        });
+    }
+
+    static boolean canOverride(Class<?> type, Method method) {
+        int modifiers = method.getModifiers();
+        return (modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0
+                && ((modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
+                        || method.getDeclaringClass().getPackageName().equals(type.getPackageName()));
+    }
+
+    private static Target select(Class<?> type, Method called, List<Target> candidates) {
+        List<Target> matches = candidates.stream()
+                .filter(target -> AopUtils.getMostSpecificMethod(
+                                called, target.job().beanClass())
+                        .equals(target.job().method().method()))
+                .toList();
+        // Otherwise a bean could not be named as soon as a subclass is a bean, too.
+        List<Target> exact = matches.stream()
+                .filter(target -> target.job().beanClass() == type)
+                .toList();
+        String name = type.getSimpleName() + "." + called.getName();
+        if (matches.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the method " + name + " cannot be enqueued (cure: annotate it with @Durable)");
+        } else if (matches.size() > 1 && exact.size() != 1) {
+            throw new IllegalArgumentException("the beans "
+                    + matches.stream()
+                            .map(target -> target.job().method().beanName())
+                            .toList() + " all have the method " + name
+                    + " (cure: name a class or an interface that only one of them has)");
+        }
+        return (exact.isEmpty() ? matches : exact).get(0);
+    }
+}

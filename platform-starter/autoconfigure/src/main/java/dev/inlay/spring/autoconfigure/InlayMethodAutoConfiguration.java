@@ -76,6 +76,7 @@ public class InlayMethodAutoConfiguration {
                 runtime,
                 List.of(
                         jobs,
+                        jobs.durable(),
                         bindings,
                         new TopicMethods(
                                 beans::resolveEmbeddedValue, basePath(beans), application, environment, beans)));

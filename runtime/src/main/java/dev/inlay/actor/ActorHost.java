@@ -27,6 +27,11 @@ public interface ActorHost {
     /** Delivers a reminder or timer. */
     Mono<TriggerResult> trigger(ActorKey actor, ActorTrigger trigger);
 
+    /** Surrounds the delivery of a trigger. It has no turn yet, so the actor takes calls while the trigger waits here. */
+    default <T> Mono<T> admit(ActorKey actor, ActorTrigger trigger, Mono<T> delivery) {
+        return delivery;
+    }
+
     /** Deactivates an actor after its last call. */
     Mono<Void> deactivate(ActorKey actor);
 

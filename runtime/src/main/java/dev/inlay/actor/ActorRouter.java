@@ -444,6 +444,8 @@ final class ActorRouter implements IncomingActorCalls, RuntimeActorCalls {
                         trigger.headers(),
                         traced -> slots.run(
                                 active,
+                                actor,
+                                trigger,
                                 slot -> actors.call(
                                         actor,
                                         new ActiveActors.Call(

@@ -39,9 +39,11 @@ final class TriggerSlots {
     }
 
     /** Runs a delivery when it has a slot, which is free again at the end of the permit. */
-    <T> Mono<T> run(ActiveActor actor, Function<RefCountedPermit, Mono<T>> delivery) {
+    <T> Mono<T> run(
+            ActiveActor actor, ActorKey key, ActorTrigger trigger, Function<RefCountedPermit, Mono<T>> delivery) {
         Limiter slots = actor.host().isInProcess() ? inProcess : outOfProcess;
-        return withPermit(actor.triggerOrder(() -> limiter(1)), first -> withPermit(slots, delivery));
+        return withPermit(actor.triggerOrder(() -> limiter(1)), first -> actor.host()
+                .admit(key, trigger, withPermit(slots, delivery)));
     }
 
     private <T> Mono<T> withPermit(Limiter limiter, Function<RefCountedPermit, Mono<T>> task) {

@@ -1,16 +1,19 @@
 package dev.inlay.app;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WrappersProto;
 import com.google.protobuf.util.JsonFormat;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.scheduler.JobData;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Converts the data of reminders and timers, which are JSON documents, to and from Dapr's form: a {@code BytesValue} with the document. */
 @InternalApi
@@ -19,7 +22,44 @@ public final class ReminderData {
     /** The type of data that contain a document or other bytes. */
     static final String BYTES = "type.googleapis.com/google.protobuf.BytesValue";
 
+    /** A field that {@code BytesValue} does not have, so other readers skip it. */
+    private static final int CONTEXT_FIELD = 1000;
+
     private ReminderData() {}
+
+    /** Data with a JSON document and the stored context of their creator. Both may be empty. */
+    public static JobData ofJson(byte[] document, String context) {
+        if (context.isEmpty()) {
+            return ofJson(document);
+        }
+        UnknownFieldSet.Field field = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFromUtf8(context))
+                .build();
+        return new JobData(
+                BYTES,
+                BytesValue.newBuilder()
+                        .setValue(
+                                document.length == 0 ? ByteString.copyFromUtf8("null") : ByteString.copyFrom(document))
+                        .setUnknownFields(UnknownFieldSet.newBuilder()
+                                .addField(CONTEXT_FIELD, field)
+                                .build())
+                        .build()
+                        .toByteArray());
+    }
+
+    /** The stored context; empty if the data have none. */
+    public static String context(JobData data) {
+        try {
+            List<ByteString> found = data.type().equals(BYTES)
+                    ? UnknownFieldSet.parseFrom(data.value())
+                            .getField(CONTEXT_FIELD)
+                            .getLengthDelimitedList()
+                    : List.of();
+            return found.isEmpty() ? "" : found.get(0).toStringUtf8();
+        } catch (InvalidProtocolBufferException ofAnotherWriter) {
+            return "";
+        }
+    }
 
     /** Data with a JSON document; none if it is empty. */
     public static JobData ofJson(byte[] document) {

@@ -15,22 +15,24 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** {@link PublishClient} that turns values into bytes for a {@link Publisher}. */
-record DefaultPublishClient(Function<PublishRequest, Mono<Void>> publisher, JsonCodec json) implements PublishClient {
+record DefaultPublishClient(Function<PublishRequest, Mono<Void>> publisher, JsonCodec json, Publisher origin)
+        implements PublishClient {
 
     @Override
     public Mono<Void> publish(String pubsub, String topic, @Nullable Object event, PublishOptions options) {
-        return Mono.defer(() -> {
+        return Mono.deferContextual(subscriber -> {
+                    Map<String, String> attributes = origin.attributesOf(subscriber);
                     String contentType = options.contentType();
                     byte[] data;
                     if ((event instanceof TypedValue<?> typed ? typed.value() : event) instanceof CloudEvent<?> ready) {
-                        data = toJson(ready, dataType(event), options);
+                        data = toJson(ready, dataType(event), options, attributes);
                         contentType = EventEnvelope.CONTENT_TYPE;
                     } else {
                         contentType = contentType.isEmpty() ? EventData.defaultType(event) : contentType;
                         data = EventData.encode(event, Object.class, ContentType.of(contentType), json);
                     }
                     return publisher.apply(new PublishRequest(
-                            pubsub, topic, data, contentType, options.metadata(), MessageHeaders.empty()));
+                            pubsub, topic, data, contentType, options.metadata(), MessageHeaders.empty(), attributes));
                 })
                 .onErrorMap(error ->
                         CallerErrors.explain(error, "publish to the topic '" + topic + "' of '" + pubsub + "'"));
@@ -42,9 +44,10 @@ record DefaultPublishClient(Function<PublishRequest, Mono<Void>> publisher, Json
                 : Object.class;
     }
 
-    private byte[] toJson(CloudEvent<?> event, Type dataType, PublishOptions options) {
+    private byte[] toJson(CloudEvent<?> event, Type dataType, PublishOptions options, Map<String, String> attributes) {
         Map<String, byte[]> fields = new LinkedHashMap<>();
         event.extensions().forEach((name, value) -> fields.put(name, json.encode(value)));
+        attributes.forEach((name, value) -> fields.put(name, json.encode(value)));
         Object data = event.data();
         if (data != null) {
             String contentType = options.contentType();

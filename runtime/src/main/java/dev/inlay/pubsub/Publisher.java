@@ -9,6 +9,9 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.PubsubError;
+import dev.inlay.internal.call.ContextText;
+import dev.inlay.internal.call.EventContext;
+import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.deadletter.DeadLetterMetadata;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.message.RandomIds;
@@ -27,9 +30,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /** Publishes events: checks the scopes, wraps the event in a CloudEvent and gives it to the broker. Thread-safe. */
-final class Publisher {
+final class Publisher implements EventContext {
 
     /** Dapr's limit for the events of one bulk request that are published at a time. */
     private static final int BULK_PARALLELISM = 100;
@@ -43,6 +47,7 @@ final class Publisher {
     private final String appId;
     private final Telemetry telemetry;
     private final TimeSource time;
+    private volatile @Nullable StoredContext stored;
 
     Publisher(BlockContext context) {
         this.brokers = client(context, PubsubBlock.PUBLISHING);
@@ -63,6 +68,18 @@ final class Publisher {
 
     private static InlayException missing(String name, boolean isConfigured, Throwable cause) {
         return new InlayException(PubsubError.NOT_FOUND, PubsubError.NOT_FOUND.text(name), cause);
+    }
+
+    @Override
+    public void store(StoredContext context) {
+        stored = context;
+    }
+
+    /** The attributes that carry the context of a caller. */
+    Map<String, String> attributesOf(ContextView subscriber) {
+        StoredContext context = stored;
+        String text = context == null ? "" : ContextText.write(context.capture(subscriber));
+        return text.isEmpty() ? Map.of() : Map.of(ContextText.ATTRIBUTE, text);
     }
 
     String appId() {

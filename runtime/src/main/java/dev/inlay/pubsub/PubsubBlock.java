@@ -8,6 +8,7 @@ import dev.inlay.block.BlockManifests;
 import dev.inlay.block.BuildingBlock;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceKind;
+import dev.inlay.internal.call.EventContext;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.telemetry.ComponentObservation;
 import dev.inlay.telemetry.ComponentObservation.Metric;
@@ -113,7 +114,8 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
                 subscriptions,
                 new PublisherClient(context, publisher, subscriptions),
                 new DeadLetterTopics(context, subscriptions::all),
-                new DefaultPublishClient(publisher::publish, context.json()));
+                new DefaultPublishClient(publisher::publish, context.json(), publisher),
+                publisher);
     }
 
     private record PublisherClient(BlockContext context, Publisher publisher, Subscriptions all)
@@ -149,7 +151,7 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
 
         @Override
         public PublishClient withPublisher(Function<PublishRequest, Mono<Void>> function) {
-            return new DefaultPublishClient(function, context.json());
+            return new DefaultPublishClient(function, context.json(), publisher);
         }
 
         @Override
@@ -193,7 +195,11 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
     }
 
     private record Instance(
-            Subscriptions subscriptions, RawPublishClient raw, RawTopicClient topics, PublishClient typed)
+            Subscriptions subscriptions,
+            RawPublishClient raw,
+            RawTopicClient topics,
+            PublishClient typed,
+            EventContext events)
             implements BlockInstance<List<Subscription>> {
 
         @Override
@@ -201,6 +207,7 @@ public final class PubsubBlock implements BuildingBlock<List<Subscription>> {
             return List.of(
                     typed,
                     raw,
+                    events,
                     topics,
                     subscriptions,
                     subscriptions.deliveries().peers());

@@ -91,7 +91,7 @@ final class Subscriptions implements TopicRegistry {
 
     @Override
     public PublishClient direct() {
-        return new DefaultPublishClient(this::deliver, context.json());
+        return new DefaultPublishClient(this::deliver, context.json(), publisher);
     }
 
     private Mono<Void> deliver(PublishRequest request) {

@@ -832,7 +832,19 @@ public record InlayProperties(
             @Nullable Integer connections,
             @Nullable Boolean keepAlive,
             @Nullable Boolean strict,
-            @DefaultValue BackgroundContext context) {}
+            @DefaultValue BackgroundContext context) {
+
+        /** @throws IllegalArgumentException if the concurrency is not positive, or the number of connections is negative */
+        public Background {
+            if (concurrency != null && concurrency < 1) {
+                throw new IllegalArgumentException("concurrency is " + concurrency + " (expected: at least 1)");
+            }
+            if (connections != null && connections < 0) {
+                throw new IllegalArgumentException(
+                        "connections is " + connections + " (expected: at least 1, or 0 for no limit)");
+            }
+        }
+    }
 
     /**
      * Values of the caller's context that are stored with background work, and restored when it runs.

@@ -7,10 +7,12 @@ import dev.inlay.actor.ActorTrigger;
 import dev.inlay.actor.FailureStatus;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.app.ReminderData;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
@@ -21,6 +23,7 @@ import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.DetachedScheduler;
 import dev.inlay.time.internal.Handoff;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +51,7 @@ public final class ActorBeans implements ActorHost {
     private final RawActorClient client;
     private final JsonCodec codec;
     private final Responses responses;
+    private final IdentityHashMap<ActorMethod, BackgroundMethod> reminders = new IdentityHashMap<>();
     private final Activation.Environment environment;
     private final Map<ActorKey, ActiveObject> objects = new ConcurrentHashMap<>();
 
@@ -94,8 +98,16 @@ public final class ActorBeans implements ActorHost {
         this.client = client;
         this.codec = new GuardedCodec(codec);
         this.responses = new Responses(this.codec);
+        for (ActorClass type : types) {
+            for (ActorMethod method : type.reminders().methods().values()) {
+                reminders.computeIfAbsent(method, absent -> dependencies.reminder(type.type(), method.declared()));
+            }
+        }
         this.environment = new Activation.Environment(
-                client, new MethodRunner(blocking, dependencies), dependencies, new ActorMessaging(clients));
+                client,
+                new MethodRunner(blocking, dependencies, reminders::get),
+                dependencies,
+                new ActorMessaging(clients, dependencies.storedContext()));
     }
 
     private ActorClass type(ActorKey actor) {
@@ -170,6 +182,16 @@ public final class ActorBeans implements ActorHost {
         } else {
             LOG.warn("The method {} of the actor {} failed", method.name(), actor, reason);
         }
+    }
+
+    @Override
+    public <T> Mono<T> admit(ActorKey actor, ActorTrigger trigger, Mono<T> delivery) {
+        BackgroundMethod method = trigger.kind() == ActorTrigger.Kind.REMINDER
+                ? reminders.get(type(actor).reminders().methods().get(trigger.name()))
+                : null;
+        return method == null
+                ? delivery
+                : method.deliver(actor::id, method.readContext(ReminderData.context(trigger.data())), delivery);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.inlay.actor.typed;
 
+import dev.inlay.internal.call.StoredContext;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.EventPreparation;
@@ -15,8 +16,9 @@ import reactor.core.publisher.Mono;
  * The way of the events and jobs that are part of the commits of actors. Thread-safe.
  *
  * @param clients the clients of the runtime by their types
+ * @param context what is stored with reminders
  */
-record ActorMessaging(Function<Class<?>, Object> clients) {
+record ActorMessaging(Function<Class<?>, Object> clients, StoredContext context) {
 
     TimeSource time() {
         return client(JobChanges.class).time();

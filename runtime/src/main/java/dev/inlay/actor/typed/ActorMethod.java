@@ -26,6 +26,7 @@ import org.reactivestreams.Publisher;
  */
 record ActorMethod(
         String name,
+        Method declared,
         MethodHandle handle,
         List<Type> parameters,
         Type result,
@@ -74,6 +75,7 @@ record ActorMethod(
             MethodHandle handle = MethodHandles.lookup().unreflect(method);
             return new ActorMethod(
                     method.getName(),
+                    method,
                     handle.asSpreader(Object[].class, method.getParameterCount())
                             .asType(GENERIC),
                     KotlinMethods.parameters(method),

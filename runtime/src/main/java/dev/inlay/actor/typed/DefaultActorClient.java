@@ -7,6 +7,7 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
+import dev.inlay.internal.call.Ticket;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -127,7 +128,8 @@ final class DefaultActorClient implements ActorClient {
     }
 
     static <T> @Nullable T await(ActorKey actor, Mono<T> call) {
-        return BlockingCalls.await(call, "a call of the actor " + actor, "methods that return a Mono");
+        return BlockingCalls.await(
+                Ticket.awaitingActor(call), "a call of the actor " + actor, "methods that return a Mono");
     }
 
     private final class Blocking implements BlockingActorClient {

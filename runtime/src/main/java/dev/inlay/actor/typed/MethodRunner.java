@@ -1,15 +1,19 @@
 package dev.inlay.actor.typed;
 
+import dev.inlay.internal.call.BackgroundMethod;
+import dev.inlay.internal.call.Ticket;
 import dev.inlay.internal.kotlin.Coroutines;
 import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedScheduler;
 import dev.inlay.time.internal.FatalErrorException;
 import dev.inlay.time.internal.Handoff;
 import dev.inlay.time.internal.InterruptibleCall;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -22,17 +26,20 @@ import reactor.util.context.ContextView;
  * or of none, the others on a thread of the scheduler, because they may block: a caller that blocks as well could not be notified of a
  * timeout, and would also run the calls that wait for its own.
  */
-record MethodRunner(Scheduler scheduler, ActorDependencies dependencies) {
+record MethodRunner(
+        Scheduler scheduler,
+        ActorDependencies dependencies,
+        Function<ActorMethod, @Nullable BackgroundMethod> reminders) {
 
     /** Runs a method. The result is empty if it returns nothing, and a list if it returns a {@code Flux}. */
     Mono<Object> run(ActorMethod method, Object actor, @Nullable Object[] arguments, Usage usage) {
         Mono<Object> call = Mono.deferContextual(context -> {
             CallContext.Code code = () -> method.invoke(actor, arguments);
             return switch (method.style()) {
-                case VALUE -> runPlain(context, code, usage);
-                case FUTURE -> runPlain(context, () -> valueOf(code.run()), usage);
+                case VALUE -> runPlain(method, actor, context, code, usage);
+                case FUTURE -> runPlain(method, actor, context, () -> valueOf(code.run()), usage);
                 case STAGE ->
-                    runPlain(context, () -> whenEnded(method, code.run(), usage), usage)
+                    runPlain(method, actor, context, () -> whenEnded(method, code.run(), usage), usage)
                             .flatMap(MethodRunner::await);
                 case PUBLISHER -> runReactive(method, context, code, usage);
                 case FLOW ->
@@ -45,15 +52,20 @@ record MethodRunner(Scheduler scheduler, ActorDependencies dependencies) {
         return dependencies.intercept(call, method.isReactive());
     }
 
-    private Mono<Object> runPlain(ContextView context, CallContext.Code code, Usage usage) {
-        return InterruptibleCall.on(scheduler, () -> {
+    private Mono<Object> runPlain(
+            ActorMethod method, Object actor, ContextView context, CallContext.Code code, Usage usage) {
+        Callable<@Nullable Object> call = () -> {
             usage.enter();
             try {
                 return ApplicationCode.call(context, () -> CallContext.runInChain(CallContext.chain(context), code));
             } finally {
                 usage.exit();
             }
-        });
+        };
+        BackgroundMethod reminder = reminders.apply(method);
+        return reminder == null || Ticket.of(context) == null
+                ? InterruptibleCall.on(scheduler, call)
+                : reminder.onThread(scheduler, () -> actor, call);
     }
 
     private static @Nullable Object valueOf(@Nullable Object future) throws Throwable {

@@ -6,8 +6,10 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.Schedule;
 import dev.inlay.app.ReminderData;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.call.ContextText;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobNames;
 import dev.inlay.scheduler.JobTarget;
@@ -40,13 +42,15 @@ record ReminderChange(String name, @Nullable Schedule schedule, byte[] data) {
         }
         byte[] json = JsonCodec.standard()
                 .encode(new ReminderChange(change.name(), schedule, ReminderData.toJson(change.data())));
-        return new PublishRequest(DESTINATION, "", json, "application/json", Map.of(), MessageHeaders.empty());
+        String context = ReminderData.context(change.data());
+        Map<String, String> metadata = context.isEmpty() ? Map.of() : Map.of(ContextText.ATTRIBUTE, context);
+        return new PublishRequest(DESTINATION, "", json, "application/json", metadata, MessageHeaders.empty());
     }
 
     static Mono<Void> apply(PublishRequest message, RawActorClient client, ActorKey actor) {
         ReminderChange stored =
                 Objects.requireNonNull(JsonCodec.standard().decode(message.data(), ReminderChange.class));
-        return new Wakeups.Change(Kind.REMINDER, stored.name, stored.schedule, "", ReminderData.ofJson(stored.data))
-                .apply(client, actor);
+        JobData data = ReminderData.ofJson(stored.data, message.metadata().getOrDefault(ContextText.ATTRIBUTE, ""));
+        return new Wakeups.Change(Kind.REMINDER, stored.name, stored.schedule, "", data).apply(client, actor);
     }
 }

@@ -8,6 +8,7 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.Schedule;
 import dev.inlay.app.ReminderData;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.call.ContextText;
 import dev.inlay.job.JobClient;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.PublishRequest;
@@ -28,6 +29,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /**
  * The context of an active actor. Collects the changes of reminders and timers that a call makes; the last change of each counts.
@@ -159,7 +161,10 @@ final class Wakeups implements ActorContext {
     private void create(Kind kind, String name, Schedule schedule, ActorMethod method, @Nullable Object data) {
         turn.checkChangeable();
         check(kind, schedule);
-        JobData json = data == null ? JobData.NONE : ReminderData.ofJson(Arguments.writeData(method, data, codec));
+        String context =
+                kind == Kind.REMINDER ? ContextText.write(messaging.context().capture(Context.empty())) : "";
+        JobData json =
+                ReminderData.ofJson(data == null ? new byte[0] : Arguments.writeData(method, data, codec), context);
         changes().put(new Id(kind, name), new Change(kind, name, schedule, method.name(), json));
     }
 

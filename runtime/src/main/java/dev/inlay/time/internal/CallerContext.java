@@ -4,9 +4,14 @@ import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.context.ThreadLocalAccessor;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
+import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -53,6 +58,21 @@ public final class CallerContext {
         return context.put(Mdc.class, new Mdc(values));
     }
 
+    /** Adds a value to the MDC of a context, unless that has the key. */
+    public static Context addMdc(Context context, String key, String value) {
+        Mdc known = context.getOrDefault(Mdc.class, null);
+        Map<String, String> values = new HashMap<>(known == null ? Map.of() : known.values());
+        values.putIfAbsent(key, value);
+        return withMdc(context, values);
+    }
+
+    /** Adds a scope that is open on a thread while that has the values of the context. */
+    public static Context withScope(Context context, Supplier<AutoCloseable> scope) {
+        return context.put(Scopes.class, new Scopes(context.getOrDefault(Scopes.class, null), scope));
+    }
+
+    private record Scopes(@Nullable Scopes outer, Supplier<AutoCloseable> own) {}
+
     /** Binds the values of a context to this thread, until the result is closed on it. */
     public static Scope restore(ContextView context) {
         return new Scope(context);
@@ -69,6 +89,7 @@ public final class CallerContext {
         private final boolean wasRestored = IS_RESTORED.get();
         private final @Nullable Map<String, String> previousMdc = MDC.getCopyOfContextMap();
         private final ContextSnapshot.Scope values;
+        private @Nullable Deque<AutoCloseable> opened;
 
         private Scope(ContextView context) {
             // First, because the observation writes the ids of its span into the MDC.
@@ -83,11 +104,38 @@ public final class CallerContext {
                 throw e;
             }
             IS_RESTORED.set(true);
+            try {
+                open(context.getOrDefault(Scopes.class, null));
+            } catch (RuntimeException | Error e) {
+                close();
+                throw e;
+            }
+        }
+
+        private void open(@Nullable Scopes scopes) {
+            if (scopes != null) {
+                open(scopes.outer());
+                if (opened == null) {
+                    opened = new ArrayDeque<>(2);
+                }
+                opened.push(scopes.own().get());
+            }
+        }
+
+        private void closeOpened() {
+            while (opened != null && !opened.isEmpty()) {
+                try {
+                    opened.pop().close();
+                } catch (Exception e) {
+                    Operators.onErrorDropped(e, Context.empty());
+                }
+            }
         }
 
         @Override
         public void close() {
             try {
+                closeOpened();
                 values.close();
             } finally {
                 IS_RESTORED.set(wasRestored);

@@ -90,7 +90,13 @@ final class Effects {
     private boolean runsHere(Obligation activity) {
         return !settings.writesDaprReminders()
                 && messenger.isOwn(activity.appId())
-                && (activities.hasFreeSlot() || !reminders.areShared());
+                && (activities.hasFreeSlot() || !reminders.areShared() || waitsForAdmission(activity));
+    }
+
+    /** A reminder would poll while its activity waits. Workflows are spread over the instances already, so only a large fan-out gains by it. */
+    private boolean waitsForAdmission(Obligation activity) {
+        return workers.embedsActivity(activity.event().getTaskScheduled().getName())
+                && !activities.isFilledBy(activity.run().instanceId());
     }
 
     private Mono<Void> call(Obligation obligation) {

@@ -7,6 +7,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstance;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.call.StoredContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     private volatile @Nullable WorkflowEngine engine;
     private volatile @Nullable Duration drainTimeout;
     private volatile boolean requiresSigning;
+    private volatile @Nullable StoredContext stored;
 
     LazyWorkflows(BlockContext context, WorkflowSettings settings) {
         this.context = context;
@@ -69,6 +71,15 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
             engine = created;
         }
         return created;
+    }
+
+    /** Says what workflows keep of the context of their starter. To be called before one is started. */
+    public void store(StoredContext values) {
+        stored = values;
+    }
+
+    public StoredContext storedContext() {
+        return Objects.requireNonNullElse(stored, StoredContext.NONE);
     }
 
     public BlockContext context() {

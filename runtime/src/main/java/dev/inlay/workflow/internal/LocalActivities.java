@@ -87,6 +87,12 @@ final class LocalActivities {
         return count < slots;
     }
 
+    /** Whether the activities of this workflow alone take all slots. */
+    synchronized boolean isFilledBy(String instanceId) {
+        OfWorkflow all = running.get(instanceId);
+        return all != null && all.executions.size() >= slots;
+    }
+
     private static Key key(Activity activity) {
         return new Key(
                 activity.appId(),

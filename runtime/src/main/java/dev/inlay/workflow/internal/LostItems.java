@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.internal.call.Quarantine;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Quarantine;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

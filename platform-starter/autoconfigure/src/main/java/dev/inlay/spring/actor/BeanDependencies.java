@@ -2,6 +2,11 @@ package dev.inlay.spring.actor;
 
 import dev.inlay.actor.FailureStatus;
 import dev.inlay.actor.typed.ActorDependencies;
+import dev.inlay.actor.typed.InvalidActorException;
+import dev.inlay.internal.call.BackgroundMethod;
+import dev.inlay.internal.call.StoredContext;
+import dev.inlay.spring.internal.call.BackgroundMethods;
+import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -84,6 +89,22 @@ final class BeanDependencies implements ActorDependencies {
     @Override
     public Mono<Object> intercept(Mono<Object> call, boolean isReactive) {
         return security == null ? call : security.intercept(call, isReactive);
+    }
+
+    @Override
+    public StoredContext storedContext() {
+        return beans.getBean(StoredContext.class);
+    }
+
+    @Override
+    public BackgroundMethod reminder(Class<?> actor, Method method) {
+        BackgroundMethods methods = BackgroundMethods.of(beans);
+        methods.check(
+                actor,
+                method,
+                false,
+                problem -> new InvalidActorException(actor, "its method " + method.getName() + " " + problem));
+        return methods.create(actor, method, null, false, false);
     }
 
     @Override

@@ -7,11 +7,14 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentFactory;
+import dev.inlay.internal.call.EventContext;
+import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.http.AppMiddleware;
 import dev.inlay.spring.AppIdentityResolver;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.VersionedDefaults;
+import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
@@ -81,6 +84,16 @@ public class InlayAutoConfiguration {
         return new AppIdentityResolver(environment, beans).resolve(properties);
     }
 
+    @Bean
+    StoredContext inlayStoredContext(InlayProperties properties, ListableBeanFactory beans) {
+        return BackgroundLifecycle.storedContext(properties.background().context(), beans);
+    }
+
+    @Bean
+    BackgroundLifecycle inlayBackgroundLifecycle(ApplicationContext context, InlayProperties properties) {
+        return new BackgroundLifecycle(context, properties);
+    }
+
     /** For applications without a JSON mapper of their own. */
     @Bean
     @ConditionalOnMissingBean
@@ -129,6 +142,9 @@ public class InlayAutoConfiguration {
         LazyWorkflows workflows = runtime.client(LazyWorkflows.class);
         workflows.writeDaprReminders(properties.workflows().daprReminders());
         Optional.ofNullable(properties.workflows().retention()).ifPresent(workflows::retain);
+        StoredContext stored = context.getBean(StoredContext.class);
+        workflows.store(stored);
+        runtime.client(EventContext.class).store(stored);
         String warning = mapper.missingStoreWarning(runtime);
         if (warning != null) {
             LOG.warn(warning);

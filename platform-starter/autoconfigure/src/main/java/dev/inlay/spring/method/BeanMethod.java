@@ -1,22 +1,20 @@
 package dev.inlay.spring.method;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.kotlin.Coroutines;
 import dev.inlay.internal.kotlin.KotlinMethods;
+import dev.inlay.spring.internal.call.BackgroundMethods;
+import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.time.internal.ApplicationCode;
-import java.lang.reflect.InvocationTargetException;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.core.ReactiveAdapter;
-import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -30,21 +28,25 @@ public final class BeanMethod {
     private final Method method;
     private final String beanName;
     private final Class<?> beanClass;
-    private final Supplier<Object> bean;
+    private final Class<? extends Annotation> annotation;
+    private final ConfigurableListableBeanFactory beans;
     private final Scheduler threads;
-    private final @Nullable ReactiveAdapter publisher;
+    private @Nullable BeanInvoker invoker;
 
-    /**
-     * @param bean is created with the first call
-     * @param threads for methods that may block
-     */
-    BeanMethod(Method method, String beanName, Class<?> beanClass, Supplier<Object> bean, Scheduler threads) {
+    /** @param threads for methods that may block */
+    BeanMethod(
+            Method method,
+            String beanName,
+            Class<?> beanClass,
+            Class<? extends Annotation> annotation,
+            ConfigurableListableBeanFactory beans,
+            Scheduler threads) {
         this.method = method;
         this.beanName = beanName;
         this.beanClass = beanClass;
-        this.bean = bean;
+        this.annotation = annotation;
+        this.beans = beans;
         this.threads = threads;
-        this.publisher = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
     }
 
     /** As declared, without the proxy of the bean. */
@@ -75,14 +77,25 @@ public final class BeanMethod {
 
     /** Completes when the method has returned, or the publisher that it returns has completed. Ignores values. */
     public Mono<Void> call(@Nullable Object... arguments) {
-        if (KotlinMethods.isSuspending(method)) {
-            return ApplicationCode.run(Coroutines.call(this::invoke, arguments).then());
-        } else if (publisher != null) {
-            return ApplicationCode.run(Mono.fromCallable(() -> publisher.toPublisher(invoke(arguments)))
-                    .flatMapMany(result -> result)
-                    .then());
+        return invoker(false).run(arguments);
+    }
+
+    /**
+     * The invoker, which the first call creates while the application starts.
+     *
+     * @param isNewApi whether the method has the latest defaults, whatever {@code inlay.defaults} says
+     * @throws InvalidMethodException if the proxy of the bean cannot intercept the method
+     */
+    public synchronized BeanInvoker invoker(boolean isNewApi) {
+        if (invoker == null) {
+            BackgroundMethods methods = BackgroundMethods.of(beans);
+            Object existing = beans.containsSingleton(beanName) ? beans.getSingleton(beanName) : null;
+            Class<?> exposed = Objects.requireNonNullElse(beans.getType(beanName, false), beanClass);
+            methods.check(exposed, method, isNewApi, problem -> new InvalidMethodException(this, annotation, problem));
+            invoker = new BeanInvoker(
+                    methods.create(beanClass, method, existing, isNewApi, false), method, this::bean, threads);
         }
-        return onBlockingThread(() -> invoke(arguments)).then();
+        return invoker;
     }
 
     /** Runs other code of the application as a method that may block. */
@@ -93,19 +106,7 @@ public final class BeanMethod {
 
     /** The bean, which is created if it is lazy. */
     public Object bean() {
-        return bean.get();
-    }
-
-    private @Nullable Object invoke(@Nullable Object... arguments) throws Exception {
-        Object target = bean.get();
-        Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
-        ReflectionUtils.makeAccessible(invocable);
-        try {
-            return invocable.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            ReflectionUtils.rethrowException(e.getTargetException());
-            throw e;
-        }
+        return beans.getBean(beanName);
     }
 
     @Override

@@ -3,7 +3,11 @@ package dev.inlay.spring.method;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppHealth;
+import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.kotlin.KotlinMethods;
+import dev.inlay.spring.internal.VirtualThreads;
+import dev.inlay.time.internal.DetachedThreads;
+import dev.inlay.time.internal.ElasticScheduler;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -39,6 +43,7 @@ public final class BeanMethodRegistrar
                 DisposableBean {
 
     private static final Logger LOG = LoggerFactory.getLogger(BeanMethodRegistrar.class);
+    private static final String THREAD_NAME = "inlay-call";
 
     private final ConfigurableListableBeanFactory beans;
     private final Environment environment;
@@ -91,7 +96,7 @@ public final class BeanMethodRegistrar
             found.add(kind);
         }
         annotated.forEach((method, annotation) -> {
-            BeanMethod called = new BeanMethod(method, bean, type, () -> beans.getBean(bean), threads());
+            BeanMethod called = new BeanMethod(method, bean, type, kind.annotation(), beans, threads());
             String problem = KotlinMethods.problem(method);
             if (problem != null) {
                 throw new InvalidMethodException(called, kind.annotation(), problem);
@@ -116,7 +121,10 @@ public final class BeanMethodRegistrar
 
     private Scheduler threads() {
         if (threads == null) {
-            threads = ApplicationThreads.create("inlay-call", environment);
+            threads = VirtualThreads.orPool(
+                    THREAD_NAME,
+                    environment,
+                    size -> new ElasticScheduler(WorkAdmission.MAX_THREADS, DetachedThreads.factory(THREAD_NAME)));
         }
         return threads;
     }

@@ -18,7 +18,7 @@ import reactor.util.retry.Retry;
  */
 final class ActivityTable implements DatabaseService {
 
-    private static final String NAME = "inlay_activities";
+    static final String NAME = "inlay_activities";
 
     /** The row is needed until the workflow has the result, and no paused instance can still run an attempt. */
     private static final Duration RETENTION = Duration.ofDays(7);
@@ -68,6 +68,16 @@ final class ActivityTable implements DatabaseService {
     /** In the caller's transaction. See {@link dev.inlay.workflow.internal.typed.ExactlyOnce#abandon}. */
     Mono<String> abandon(String key, int taskId) {
         return claim(key, taskId).flatMap(isOwn -> isOwn ? Mono.empty() : result(key, taskId));
+    }
+
+    /** The result that a call has committed, read outside of the caller's transaction. */
+    Mono<String> committed(String key) {
+        return database.query(
+                        "SELECT result FROM " + NAME + OF_CALL + " AND done = 1",
+                        Map.of("app", app, "id", key),
+                        row -> new String(row.bytes("result"), StandardCharsets.UTF_8))
+                .flatMapIterable(found -> found)
+                .singleOrEmpty();
     }
 
     /** Waits for a transaction that has the row. False if that or an earlier one has committed, or has ended this attempt. */

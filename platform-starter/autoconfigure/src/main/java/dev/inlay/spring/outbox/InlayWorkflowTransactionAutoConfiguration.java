@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.component.AppIdentity;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.call.ConnectionShares;
 import dev.inlay.spring.internal.sql.TableCreation;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
@@ -16,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** {@link AutoConfiguration Auto-configuration} for workflows in the transactions of the application. */
+/** {@link AutoConfiguration Auto-configuration} for workflows and other background work in the transactions of the application. */
 @AutoConfiguration(afterName = "dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration")
 @ConditionalOnClass(PlatformTransactionManager.class)
 @ConditionalOnProperty(name = "inlay.enabled", matchIfMissing = true)
@@ -27,6 +28,12 @@ class InlayWorkflowTransactionAutoConfiguration {
     @ConditionalOnBean(Outbox.class)
     WorkflowOutbox inlayWorkflowOutbox(Outbox outbox) {
         return outbox.ofWorkflows();
+    }
+
+    @Bean
+    @Lazy
+    ConnectionShares inlayConnectionShares(ConfigurableListableBeanFactory beans, InlayProperties properties) {
+        return new TransactionAdmission(beans, properties.background().connections());
     }
 
     @Bean

@@ -1,11 +1,14 @@
 package dev.inlay.spring.topic;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.call.ContextText;
+import dev.inlay.internal.call.CrashLoopException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
+import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.time.internal.FatalErrorException;
@@ -13,6 +16,8 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
@@ -24,6 +29,7 @@ final class TopicMethod implements EventHandler {
 
     private final BeanMethod method;
     private final Topic topic;
+    private final BeanInvoker invoker;
 
     /** One for each parameter. */
     private final List<Function<List<Received>, @Nullable Object>> arguments = new ArrayList<>();
@@ -35,6 +41,7 @@ final class TopicMethod implements EventHandler {
     TopicMethod(BeanMethod method, Topic topic) {
         this.method = method;
         this.topic = topic;
+        this.invoker = method.invoker(false);
         int ofEvents = 0;
         for (int i = 0; i < method.parameters().size(); i++) {
             ResolvableType type = ResolvableType.forMethodParameter(method.method(), i);
@@ -87,11 +94,46 @@ final class TopicMethod implements EventHandler {
 
     @Override
     public Mono<Void> handle(List<Received> events) {
-        return method.call(arguments.stream().map(each -> each.apply(events)).toArray())
+        return Mono.defer(() -> events.size() == 1 ? call(events) : callByContext(events));
+    }
+
+    /** A call has one context, so a batch is divided where that changes. A part that is dropped must not take later ones along unseen. */
+    private Mono<Void> callByContext(List<Received> events) {
+        return Flux.fromIterable(events)
+                .bufferUntilChanged(event -> Optional.ofNullable(contextOf(event)))
+                .concatMap(part ->
+                        call(part).cast(DropEventException.class).onErrorResume(DropEventException.class, Mono::just))
+                .reduce((first, later) -> first)
+                .flatMap(Mono::error);
+    }
+
+    /** Null if it is malformed. */
+    private @Nullable Map<String, String> contextOf(Received received) {
+        try {
+            return received.event().extensions().get(ContextText.ATTRIBUTE) instanceof String text
+                    ? invoker.readContext(text)
+                    : Map.of();
+        } catch (IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    private Mono<Void> call(List<Received> events) {
+        CloudEvent<?> first = events.get(0).event();
+        Map<String, String> context = contextOf(events.get(0));
+        if (context == null) {
+            return Mono.error(new DropEventException("its attribute " + ContextText.ATTRIBUTE
+                    + " is malformed (expected: name=value&name=value, URL-encoded)"));
+        }
+        return invoker.deliver(
+                        () -> first.source() + "/" + first.id(),
+                        context,
+                        arguments.stream().map(each -> each.apply(events)).toArray())
                 .onErrorMap(this::isDropped, error -> new DropEventException(ErrorMessages.of(error), error));
     }
 
     private boolean isDropped(Throwable error) {
-        return Arrays.stream(topic.dropOn()).anyMatch(type -> type.isInstance(FatalErrorException.unwrap(error)));
+        return !(error instanceof CrashLoopException)
+                && Arrays.stream(topic.dropOn()).anyMatch(type -> type.isInstance(FatalErrorException.unwrap(error)));
     }
 }

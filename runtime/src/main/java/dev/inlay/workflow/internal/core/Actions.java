@@ -70,6 +70,7 @@ final class Actions {
         TaskScheduledEvent.Builder event = TaskScheduledEvent.newBuilder()
                 .setName(action.getName())
                 .setTaskExecutionId(action.getTaskExecutionId())
+                .setInlayContext(start.getInlayContext())
                 .setInlayRetries(action.getInlayRetries());
         if (action.hasInlayTimeouts()) {
             event.setInlayTimeouts(action.getInlayTimeouts());

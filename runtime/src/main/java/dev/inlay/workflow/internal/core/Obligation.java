@@ -62,6 +62,7 @@ public record Obligation(Kind kind, Run run, HistoryEvent event) {
         ChildWorkflowInstanceCreatedEvent child = event.getChildWorkflowInstanceCreated();
         ExecutionStartedEvent.Builder start = ExecutionStartedEvent.newBuilder()
                 .setName(child.getName())
+                .setInlayContext(run.start().getInlayContext())
                 .setInlayIsRetried(run.start().getInlayIsRetried())
                 .setInlaySkipsQueue(child.getInlaySkipsQueue())
                 .setInlayNeedsNewId(child.getInlayNeedsNewId())

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.call.BackgroundMethod;
 import java.lang.reflect.Method;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -9,5 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declaration its class or interface that has {@code @Activities}
  * @param transactions for each method of the declaration; null for one without a transaction
+ * @param methods for each method of the declaration; null for one of Inlay itself, which is never held back
  */
-public record ActivityBean(Class<?> declaration, Object bean, Function<Method, @Nullable ExactlyOnce> transactions) {}
+public record ActivityBean(
+        Class<?> declaration,
+        Object bean,
+        Function<Method, @Nullable ExactlyOnce> transactions,
+        Function<Method, @Nullable BackgroundMethod> methods) {
+
+    public ActivityBean(Class<?> declaration, Object bean, Function<Method, @Nullable ExactlyOnce> transactions) {
+        this(declaration, bean, transactions, method -> null);
+    }
+}

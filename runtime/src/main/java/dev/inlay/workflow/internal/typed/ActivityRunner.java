@@ -5,6 +5,7 @@ import dev.inlay.block.BlockContext;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.kotlin.Coroutines;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
@@ -26,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
@@ -59,7 +61,8 @@ final class ActivityRunner {
     private record Target(
             ActivityMethod method,
             ActivityBean owner,
-            @Nullable ExactlyOnce transactions) {}
+            @Nullable ExactlyOnce transactions,
+            @Nullable BackgroundMethod background) {}
 
     /**
      * @param threads for methods that may block
@@ -86,7 +89,9 @@ final class ActivityRunner {
                     "the work of its method " + declared.getName()
                             + " would be outside of its transaction (expected: a plain method with JDBC or JPA; a Mono or a suspending function with R2DBC)");
         }
-        Target other = targets.put(method.name(), new Target(method, bean, transactions));
+        Target other = targets.put(
+                method.name(),
+                new Target(method, bean, transactions, bean.methods().apply(declared)));
         if (other != null) {
             throw new InvalidWorkflowException(
                     bean.declaration(),
@@ -112,7 +117,8 @@ final class ActivityRunner {
                 progress,
                 values,
                 time);
-        Mono<ActivityResponse> response = traced(activity, target, Mono.defer(() -> attempt(activity, target, attempt)))
+        Mono<ActivityResponse> response = traced(
+                        activity, target, Mono.defer(() -> admitted(activity, target, attempt)))
                 .map(json -> (json.isEmpty()
                                 ? ActivityResponse.newBuilder()
                                 : ActivityResponse.newBuilder().setResult(StringValue.of(json)))
@@ -151,18 +157,22 @@ final class ActivityRunner {
         return "00-" + id + id + "-" + id + "-00";
     }
 
+    private Mono<String> admitted(Activity activity, Target target, Attempt attempt) {
+        Mono<String> work = Mono.defer(() -> attempt(activity, target, attempt));
+        BackgroundMethod method = target.background();
+        return method == null
+                ? work
+                : method.admit(0, method.inContext(method.readContext(attempt.storedContext()), work));
+    }
+
     private Mono<String> attempt(Activity activity, Target target, Attempt attempt) {
-        Mono<String> code = code(
-                target,
-                attempt,
-                activity.task().getTaskScheduled().getInput().getValue(),
-                values.to(activity.task().getRouter().getSourceAppID()));
+        Mono<String> code = code(activity, target, attempt);
         ExactlyOnce transactions = target.transactions();
         Signature.Style style = target.method().signature().style();
         if (transactions == null) {
-            return attempt.supervise(style == Signature.Style.PLAIN ? onThread(code) : reactive(code));
+            return attempt.supervise(style == Signature.Style.PLAIN ? onThread(target, code) : reactive(code));
         }
-        UnaryOperator<Mono<String>> placed = transactions.blocks() ? this::onThread : this::reactive;
+        UnaryOperator<Mono<String>> placed = transactions.blocks() ? work -> onThread(null, work) : this::reactive;
         int taskId = activity.task().getEventId();
         // The attempt may have committed, or still commit, after a timeout or a lost connection. Until that is known,
         // it has no outcome.
@@ -175,12 +185,11 @@ final class ActivityRunner {
         // A method that has caught its interrupt may return with half of its work.
         Mono<String> whole =
                 code.flatMap(result -> attempt.isOver() ? Mono.error(AttemptCode::over) : Mono.just(result));
-        return transactions.admit(attempt.supervise(placed.apply(transactions.run(
-                        attempt.idempotencyKey(),
-                        taskId,
-                        attempt.timeout(),
-                        transactions.blocks() ? whole : ApplicationCode.run(whole))))
-                .onErrorResume(failure -> committed.switchIfEmpty(Mono.error(failure))));
+        Mono<String> transactional = transactions.blocks()
+                ? onThread(target, whole)
+                : reactive(transactions.run(
+                        attempt.idempotencyKey(), taskId, attempt.timeout(), ApplicationCode.run(whole)));
+        return attempt.supervise(transactional).onErrorResume(failure -> committed.switchIfEmpty(Mono.error(failure)));
     }
 
     private static void logUnknownOutcome(Attempt attempt, Target target, Retry.RetrySignal retry) {
@@ -194,22 +203,46 @@ final class ActivityRunner {
     }
 
     /** Runs on the thread of its subscriber. Returns JSON, before the commit, so that a result that cannot be stored is a rollback. */
-    private Mono<String> code(Target target, Attempt attempt, String input, JsonCodec writer) {
+    private Mono<String> code(Activity activity, Target target, Attempt attempt) {
+        String input = activity.task().getTaskScheduled().getInput().getValue();
+        JsonCodec writer = values.to(activity.task().getRouter().getSourceAppID());
         Signature signature = target.method().signature();
         Mono<Object> result = Mono.defer(() -> {
             Object bean = target.owner().bean();
             @Nullable Object[] arguments = signature.readArguments(input, values);
-            Mono<Object> returned = Mono.fromCallable(() -> attempt.invoke(bean, arguments));
+            Callable<@Nullable Object> call = () -> attempt.invoke(bean, arguments);
+            Mono<Object> returned = Mono.fromCallable(call);
             return switch (signature.style()) {
-                case PLAIN -> returned;
+                case PLAIN -> Mono.fromCallable(() -> inTransaction(activity, target, attempt, writer, call));
                 case MONO -> attempt.running().untilInterrupted(returned.flatMap(mono -> (Mono<?>) mono));
                 case FUTURE ->
-                    onThread(returned).flatMap(future -> attempt.running().resultOf((CompletionStage<?>) future));
+                    onThread(target, returned)
+                            .flatMap(future -> attempt.running().resultOf((CompletionStage<?>) future));
                 case SUSPENDING ->
                     attempt.running().untilInterrupted(Coroutines.call(all -> attempt.invoke(bean, all), arguments));
             };
         });
         return result.singleOptional().map(value -> write(signature, value.orElse(null), writer));
+    }
+
+    private @Nullable Object inTransaction(
+            Activity activity, Target target, Attempt attempt, JsonCodec writer, Callable<@Nullable Object> call)
+            throws Exception {
+        ExactlyOnce transactions = target.transactions();
+        if (transactions == null) {
+            return call.call();
+        }
+        Signature signature = target.method().signature();
+        AttemptTransaction transaction = new AttemptTransaction(
+                transactions,
+                attempt,
+                activity.task().getEventId(),
+                result -> write(signature, result, writer),
+                json -> signature.readResult(json, values));
+        BackgroundMethod method = target.background();
+        return method == null
+                ? transaction.apply(call)
+                : method.advice().callWith(transaction, target.owner().bean(), call);
     }
 
     private String write(Signature signature, @Nullable Object result, JsonCodec writer) {
@@ -232,11 +265,19 @@ final class ActivityRunner {
         return json;
     }
 
-    /** For work that has ended when its subscription returns. A cancellation interrupts it. */
+    /**
+     * For work that has ended when its subscription returns. A cancellation interrupts it.
+     *
+     * @param called null if the work calls no activity
+     */
     @SuppressWarnings("unchecked")
-    private <T> Mono<T> onThread(Mono<T> work) {
-        return (Mono<T>) Mono.deferContextual(
-                caller -> InterruptibleCall.on(threads, () -> ApplicationCode.call(caller, work::block)));
+    private <T> Mono<T> onThread(@Nullable Target called, Mono<T> work) {
+        return (Mono<T>) Mono.deferContextual(caller -> {
+            Callable<@Nullable Object> code = () -> ApplicationCode.call(caller, work::block);
+            return called == null || called.background() == null
+                    ? InterruptibleCall.on(threads, code)
+                    : called.background().onThread(threads, called.owner()::bean, code);
+        });
     }
 
     /** The thread that has begun the activity belongs to the store, or to the code of a workflow. */

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.call.Ticket;
 import dev.inlay.protocol.internal.workflow.AttemptTimeouts;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
@@ -36,6 +37,7 @@ public final class Attempt implements ActivityContext {
     private final TimeSource time;
     private final AtomicBoolean isUnsaved = new AtomicBoolean();
     private volatile byte @Nullable [] progress;
+    private volatile @Nullable Ticket ticket;
     private volatile long heartbeatNanos;
     private volatile long retryAfterMillis;
 
@@ -57,7 +59,7 @@ public final class Attempt implements ActivityContext {
     }
 
     /** See {@link ActivityContext#current}. */
-    public static ActivityContext current() {
+    public static Attempt current() {
         Attempt attempt = CURRENT.get();
         if (attempt == null) {
             throw new IllegalStateException(
@@ -85,6 +87,11 @@ public final class Attempt implements ActivityContext {
         return running.isOver() || isClosed.getAsBoolean();
     }
 
+    /** That of the workflow. */
+    String storedContext() {
+        return activity.task().getTaskScheduled().getInlayContext();
+    }
+
     AttemptCode running() {
         return running;
     }
@@ -107,15 +114,17 @@ public final class Attempt implements ActivityContext {
 
     /** Applies the timeouts to the code, gives it its progress, and awaits its end. */
     Mono<String> supervise(Mono<String> code) {
-        return limit(code.doOnCancel(running::abandon))
+        return Mono.deferContextual(subscriber -> {
+                    ticket = Ticket.of(subscriber);
+                    return limit(code.doOnCancel(running::abandon));
+                })
                 .onErrorResume(failure -> running.awaitEnd().then(Mono.error(failure)));
     }
 
     private Mono<String> limit(Mono<String> code) {
         Duration timeout = timeout();
         Duration silence = heartbeatTimeout();
-        Mono<String> limited =
-                timeout == null ? code : code.timeout(timeout, timedOut("ended within", timeout), time.scheduler());
+        Mono<String> limited = timeout == null ? code : code.timeout(after(timeout), timedOut("ended within", timeout));
         if (silence == null) {
             return limited;
         }
@@ -126,11 +135,22 @@ public final class Attempt implements ActivityContext {
         return store.read(idempotencyKey())
                 .doOnSuccess(stored -> {
                     progress = stored;
-                    heartbeatNanos = time.nanoTime();
+                    heartbeatNanos = nanoTime();
                 })
                 .then(Mono.firstWithSignal(limited, saves, awaitSilence(silence)))
                 .onErrorResume(failure -> save().then(Mono.error(failure)))
                 .doOnNext(result -> forgetProgress());
+    }
+
+    /** Without the time for which the admitted code has had to wait. */
+    private long nanoTime() {
+        Ticket admitted = ticket;
+        return admitted == null ? time.nanoTime() : admitted.nanoTime();
+    }
+
+    private Mono<Long> after(Duration duration) {
+        Ticket admitted = ticket;
+        return admitted == null ? Mono.delay(duration, time.scheduler()) : admitted.after(duration);
     }
 
     /** Not at once: after a crash before its result is stored, the activity runs again. What is left expires. */
@@ -145,9 +165,9 @@ public final class Attempt implements ActivityContext {
 
     private Mono<String> awaitSilence(Duration silence) {
         return Mono.defer(() -> {
-                    Duration left = silence.minus(time.since(heartbeatNanos));
+                    Duration left = silence.minusNanos(nanoTime() - heartbeatNanos);
                     return left.compareTo(Duration.ZERO) > 0
-                            ? Mono.delay(left, time.scheduler()).then(Mono.<String>empty())
+                            ? after(left).then(Mono.<String>empty())
                             : timedOut("sent a heartbeat for", silence);
                 })
                 .repeatWhenEmpty(repeats -> repeats);
@@ -195,7 +215,7 @@ public final class Attempt implements ActivityContext {
             throw new IllegalStateException("the activity '" + method.name()
                     + "' sends a heartbeat (expected: @Activity with a heartbeatTimeout)");
         }
-        heartbeatNanos = time.nanoTime();
+        heartbeatNanos = nanoTime();
         if (value != null) {
             byte[] json = codec.encode(value);
             if (json.length > MAX_PROGRESS) {

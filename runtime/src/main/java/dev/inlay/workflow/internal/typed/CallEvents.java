@@ -1,6 +1,8 @@
 package dev.inlay.workflow.internal.typed;
 
 import com.google.protobuf.StringValue;
+import dev.inlay.internal.call.ContextText;
+import dev.inlay.internal.call.StoredContext;
 import dev.inlay.protocol.internal.workflow.CreateInstanceRequest;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
@@ -20,14 +22,21 @@ final class CallEvents {
 
     /** @param sender gets the event that starts the workflow */
     static Mono<String> start(
+            StoredContext stored,
             Workflows workflows,
             String id,
             StartOptions options,
             Recorder.Call run,
             Function<HistoryEvent, Mono<Void>> sender) {
-        return workflows.start(
-                request(id, options, run),
-                event -> sender.apply(withTimeout(event, timeoutMillis(options)).build()));
+        CreateInstanceRequest request = request(id, options, run);
+        return Mono.deferContextual(caller -> {
+            String context = ContextText.write(stored.capture(caller));
+            return workflows.start(request, event -> {
+                HistoryEvent.Builder start = withTimeout(event, timeoutMillis(options));
+                start.getExecutionStartedBuilder().setInlayContext(context);
+                return sender.apply(start.build());
+            });
+        });
     }
 
     /** 0 for none. */

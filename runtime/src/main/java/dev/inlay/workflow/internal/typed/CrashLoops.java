@@ -1,11 +1,11 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.block.BlockContext;
+import dev.inlay.internal.call.CrashGuard;
+import dev.inlay.internal.call.Quarantine;
 import dev.inlay.protocol.internal.workflow.Repetitions;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Quarantine;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import reactor.core.publisher.Mono;
@@ -16,11 +16,8 @@ import reactor.core.publisher.Mono;
  */
 record CrashLoops(SideStore store, TimeSource time) {
 
-    /** Longer than the longest quarantine. */
-    private static final Duration MEMORY = Duration.ofHours(2);
-
     CrashLoops(BlockContext context) {
-        this(SideStore.of(context, "repetitions", MEMORY), context.time());
+        this(SideStore.of(context, "repetitions", CrashGuard.MEMORY), context.time());
     }
 
     /**

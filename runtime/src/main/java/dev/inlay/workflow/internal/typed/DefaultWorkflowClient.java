@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.TypeRef;
+import dev.inlay.internal.call.Ticket;
 import dev.inlay.message.RandomIds;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
@@ -100,6 +101,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
             return call(
                     id,
                     workflows -> CallEvents.start(
+                            block.storedContext(),
                             workflows,
                             id,
                             options,
@@ -123,6 +125,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                 event.getInlayCallBuilder().setIsWithStart(true);
                 Mono<Void> check = options.replacesEnded() ? Mono.empty() : checkHasNotEnded(workflows, id);
                 return CallEvents.start(
+                        block.storedContext(),
                         workflows,
                         id,
                         options,
@@ -181,6 +184,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
         return Mono.defer(() -> {
             String id = idOf(options);
             return sendUpdate(type, id, updateId, update, (workflows, event) -> CallEvents.start(
+                            block.storedContext(),
                             workflows,
                             id,
                             options,
@@ -211,9 +215,10 @@ final class DefaultWorkflowClient implements WorkflowClient {
                             null)))
                     .map(found -> () -> recorder.evaluate(type, update, call, () -> resultOf(found)));
         });
-        return answered.flatMap(result -> Schedulers.isInNonBlockingThread()
-                ? onBlockingThread("the function of an update", id, result)
-                : Mono.fromCallable(result));
+        return Ticket.awaitingWorkflow(answered)
+                .flatMap(result -> Schedulers.isInNonBlockingThread()
+                        ? onBlockingThread("the function of an update", id, result)
+                        : Mono.fromCallable(result));
     }
 
     @SuppressWarnings("ReturnValueIgnored") // It follows from a placeholder.
@@ -292,13 +297,14 @@ final class DefaultWorkflowClient implements WorkflowClient {
 
     @Override
     public <R> Mono<R> result(String id, TypeRef<R> type) {
-        return call(id, workflows -> deliveries
+        Mono<R> result = call(id, workflows -> deliveries
                 .read(id, workflows.status(id))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .filter(Workflows::hasEnded)
                 .switchIfEmpty(Mono.defer(() -> lettingTimePass(workflows.awaitUnlessPurged(id, Workflows::hasEnded))))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .mapNotNull(end -> resultOf(end, type)));
+        return Ticket.awaitingWorkflow(result);
     }
 
     /** A test that blocks for a result lets virtual time pass, as for a retry. */

@@ -13,9 +13,6 @@ public interface ExactlyOnce {
     /** Whether the transactions belong to a thread, which the results of the other methods then block. */
     boolean blocks();
 
-    /** Waits until a connection is likely to be free. */
-    <T> Mono<T> admit(Mono<T> attempt);
-
     /**
      * Runs the code, unless an attempt has committed: then it returns the result of that one. Any failure is a rollback.
      *

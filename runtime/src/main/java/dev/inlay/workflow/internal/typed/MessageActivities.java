@@ -67,13 +67,17 @@ class MessageActivities {
     public Mono<String> start(String id, String request, String time, long timeoutMillis, boolean toleratesExisting)
             throws InvalidProtocolBufferException {
         StringValue executionId = StringValue.of(Attempt.current().idempotencyKey());
+        String context = Attempt.current().storedContext();
         CreateInstanceRequest creation =
                 CreateInstanceRequest.parseFrom(Base64.getDecoder().decode(request));
         Workflows workflows = block.engine().client();
         Mono<String> sent = workflows.start(creation, event -> {
             HistoryEvent.Builder start =
                     CallEvents.withTimeout(event, timeoutMillis).setTimestamp(Events.timestamp(Instant.parse(time)));
-            start.getExecutionStartedBuilder().getWorkflowInstanceBuilder().setExecutionId(executionId);
+            start.getExecutionStartedBuilder()
+                    .setInlayContext(context)
+                    .getWorkflowInstanceBuilder()
+                    .setExecutionId(executionId);
             return workflows.send(id, start.build());
         });
         return refusalOf(

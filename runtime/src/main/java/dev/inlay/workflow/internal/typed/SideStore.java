@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.block.BlockContext;
+import dev.inlay.internal.call.HintStore;
 import dev.inlay.state.ActorStateAccess;
 import dev.inlay.state.ActorStore;
 import dev.inlay.state.StateFeature;
@@ -12,14 +13,14 @@ import java.util.Map;
 import reactor.core.publisher.Mono;
 
 /**
- * Keeps values of one kind about activities and steps in the state store for actors. They are beside the history, which would grow with each
+ * Keeps values of one kind about activities, steps and other background work in the state store for actors. They are beside the history, which would grow with each
  * change. They are only hints, so writes have no fence. Thread-safe.
  *
  * @param kind the last part of the keys
  */
-record SideStore(ActorStateAccess store, String keyPrefix, String kind, Duration ttl) {
+public record SideStore(ActorStateAccess store, String keyPrefix, String kind, Duration ttl) implements HintStore {
 
-    static SideStore of(BlockContext context, String kind, Duration ttl) {
+    public static SideStore of(BlockContext context, String kind, Duration ttl) {
         String app = context.app().appId();
         return new SideStore(
                 new ActorStateAccess(
@@ -36,14 +37,16 @@ record SideStore(ActorStateAccess store, String keyPrefix, String kind, Duration
         return keyPrefix + id + "||" + kind;
     }
 
-    Mono<byte[]> read(String id) {
+    @Override
+    public Mono<byte[]> read(String id) {
         String key = key(id);
         return store.get(List.of(new StoreGet(key)))
                 .mapNotNull(found -> found.get(key))
                 .map(stored -> stored.value().bytes());
     }
 
-    Mono<Void> write(String id, byte[] value) {
+    @Override
+    public Mono<Void> write(String id, byte[] value) {
         Map<String, String> expiry = Map.of("ttlInSeconds", Long.toString(ttl.toSeconds()));
         return store.transact(
                 1,
@@ -54,7 +57,8 @@ record SideStore(ActorStateAccess store, String keyPrefix, String kind, Duration
                         component.features().contains(StateFeature.TTL) ? expiry : Map.of())));
     }
 
-    Mono<Void> delete(String id) {
+    @Override
+    public Mono<Void> delete(String id) {
         return store.transact(1, component -> component.delete(ActorStateAccess.delete(key(id), null, Map.of())));
     }
 }

@@ -9,11 +9,14 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.DropEventException;
+import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.topic.DataValidation;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,7 @@ final class BindingMethod implements BindingRegistry.Handler {
 
     private final String binding;
     private final BeanMethod method;
+    private final BeanInvoker invoker;
     private final JsonCodec json;
     private final DataValidation validation;
 
@@ -48,6 +52,7 @@ final class BindingMethod implements BindingRegistry.Handler {
         }
         this.binding = binding;
         this.method = method;
+        this.invoker = method.invoker(false);
         this.json = new GuardedCodec(beans.getBean(JsonCodec.class));
         this.validation = DataValidation.of(beans, method);
         this.dataType = forData.isEmpty() ? byte[].class : forData.get(0);
@@ -55,7 +60,7 @@ final class BindingMethod implements BindingRegistry.Handler {
 
     @Override
     public Mono<Void> handle(byte[] data, MessageHeaders metadata) {
-        return Mono.defer(() -> call(read(data), metadata))
+        return Mono.defer(() -> call(data, read(data), metadata))
                 .onErrorResume(
                         DropEventException.class,
                         dropped -> Mono.fromRunnable(() -> LOG.warn(
@@ -80,12 +85,16 @@ final class BindingMethod implements BindingRegistry.Handler {
         }
     }
 
-    private Mono<Void> call(@Nullable Object value, MessageHeaders metadata) {
+    /** An event of a binding has no id, so it is known by its data. */
+    private Mono<Void> call(byte[] data, @Nullable Object value, MessageHeaders metadata) {
         return validation
                 .check(value)
-                .then(Mono.defer(() -> method.call(method.parameters().stream()
-                        .map(type -> type == MessageHeaders.class ? metadata : value)
-                        .toArray())))
+                .then(Mono.defer(() -> invoker.deliver(
+                        () -> UUID.nameUUIDFromBytes(data).toString(),
+                        Map.of(),
+                        method.parameters().stream()
+                                .map(type -> type == MessageHeaders.class ? metadata : value)
+                                .toArray())))
                 .onErrorMap(
                         error -> value == null && isNullCheck(error),
                         error -> new DropEventException(

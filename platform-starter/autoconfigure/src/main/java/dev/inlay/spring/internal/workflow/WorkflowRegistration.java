@@ -2,8 +2,10 @@ package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VirtualThreads;
+import dev.inlay.spring.internal.call.BackgroundMethods;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.time.internal.ElasticScheduler;
@@ -14,6 +16,7 @@ import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import dev.inlay.workflow.internal.typed.ExactlyOnce;
 import dev.inlay.workflow.internal.typed.QueueSettings;
 import dev.inlay.workflow.internal.typed.StopPolicy;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
@@ -22,7 +25,9 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
@@ -63,17 +68,22 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
             return;
         }
         WorkflowClassCheck.checkAll(workflows, beans);
+        BackgroundMethods methods = BackgroundMethods.of(beans);
         // The outbox must deliver what was committed before a crash, whether or not a bean uses the client again.
         WorkflowOutbox outbox = beans.getBeanProvider(WorkflowOutbox.class).getIfAvailable();
         Scheduler created = VirtualThreads.orPool(
-                THREAD_NAME, environment, size -> new ElasticScheduler(size, DetachedThreads.factory(THREAD_NAME)));
+                THREAD_NAME,
+                environment,
+                size -> new ElasticScheduler(WorkAdmission.MAX_THREADS, DetachedThreads.factory(THREAD_NAME)));
         threads = created;
         InlayProperties.Workflows settings =
                 beans.getBean(InlayProperties.class).workflows();
         worker = beans.getBean(BeanWorkflows.class)
                 .worker(
                         workflows,
-                        declarations.stream().map(this::activities).toList(),
+                        declarations.stream()
+                                .map(each -> activities(each, methods))
+                                .toList(),
                         queues(),
                         created,
                         new StopPolicy(settings.interruptActivities(), settings.activityStopTimeout()),
@@ -108,7 +118,7 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         }
     }
 
-    private ActivityBean activities(Class<?> declaration) {
+    private ActivityBean activities(Class<?> declaration, BackgroundMethods methods) {
         Object bean = beans.getBeanProvider(declaration).getIfUnique();
         if (bean == null) {
             throw new InvalidWorkflowException(
@@ -119,8 +129,21 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         checkSettings(declaration, beanClass);
         ActivityTransactions transactions =
                 beans.getBeanProvider(ActivityTransactions.class).getIfAvailable();
-        return new ActivityBean(
-                declaration, bean, method -> transactions == null ? null : transactions.of(beanClass, method));
+        Map<Method, Optional<ExactlyOnce>> known = new HashMap<>();
+        Function<Method, Optional<ExactlyOnce>> once = method -> known.computeIfAbsent(
+                method, absent -> Optional.ofNullable(transactions).map(all -> all.of(beanClass, method)));
+        return new ActivityBean(declaration, bean, method -> once.apply(method).orElse(null), method -> {
+            Method called =
+                    AopUtils.isJdkDynamicProxy(bean) ? method : ClassUtils.getMostSpecificMethod(method, beanClass);
+            methods.check(
+                    bean.getClass(),
+                    called,
+                    false,
+                    problem ->
+                            new InvalidWorkflowException(beanClass, "its method " + method.getName() + " " + problem));
+            return methods.create(
+                    beanClass, method, bean, false, once.apply(method).isPresent());
+        });
     }
 
     /** The workflow that calls an activity knows only the declaration. */

@@ -1,4 +1,4 @@
-package dev.inlay.workflow.internal.core;
+package dev.inlay.internal.call;
 
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.Jitter;
@@ -8,7 +8,7 @@ import java.time.Duration;
 public final class Quarantine {
 
     /** Deployments also take work from its workers. */
-    private static final int FIRST_LOSS = 5;
+    static final int FIRST_LOSS = 5;
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(30), 2);
 

@@ -1,0 +1,112 @@
+package dev.inlay.spring.internal.call;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.block.BlockContext;
+import dev.inlay.internal.call.BackgroundMethod;
+import dev.inlay.internal.call.ConnectionShare;
+import dev.inlay.internal.call.CrashGuard;
+import dev.inlay.internal.call.MethodLimits;
+import dev.inlay.internal.call.StoredContext;
+import dev.inlay.internal.call.WorkAdmission;
+import dev.inlay.internal.kotlin.KotlinMethods;
+import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.VirtualThreads;
+import dev.inlay.time.BlockingCalls;
+import dev.inlay.time.internal.CallerContext;
+import dev.inlay.time.internal.ControlledScheduler;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.typed.SideStore;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/** Creates the background methods of an application, with what they share. Only for the thread that starts the application. */
+public final class BackgroundMethods {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundMethods.class);
+
+    private final InlayProperties.Background settings;
+    private final boolean hasVirtualThreads;
+    private final WorkAdmission admission;
+    private final CrashGuard crashes;
+    private final StoredContext stored;
+    private final @Nullable ConnectionShares connections;
+    private volatile boolean hasNewApi;
+
+    BackgroundMethods(ApplicationContext context, InlayProperties properties) {
+        BlockContext runtime =
+                context.getBean(InlayRuntime.class).client(LazyWorkflows.class).context();
+        boolean isTest = properties.isolated() || runtime.time().scheduler() instanceof ControlledScheduler;
+        CallerContext.load();
+        this.settings = properties.background();
+        this.hasVirtualThreads = VirtualThreads.areEnabled(context.getEnvironment());
+        this.admission = new WorkAdmission(runtime.time());
+        this.crashes = new CrashGuard(SideStore.of(runtime, "crashes", CrashGuard.MEMORY), runtime.time(), !isTest);
+        this.stored = context.getBean(StoredContext.class);
+        this.connections = context.getBeanProvider(ConnectionShares.class).getIfAvailable();
+    }
+
+    public static BackgroundMethods of(BeanFactory beans) {
+        return beans.getBean(BackgroundLifecycle.class).methods();
+    }
+
+    /**
+     * Reports a method that a proxy cannot intercept.
+     *
+     * @param exposed the class of the object that is called
+     * @param refusal creates the exception for a problem
+     */
+    public void check(Class<?> exposed, Method method, boolean isNewApi, Function<String, RuntimeException> refusal) {
+        String problem = ProxyCheck.problem(exposed, method);
+        if (problem != null) {
+            if (Objects.requireNonNullElse(settings.strict(), isNewApi)) {
+                throw refusal.apply(problem);
+            }
+            LOG.warn("The method {}.{} {}", method.getDeclaringClass().getSimpleName(), method.getName(), problem);
+        }
+    }
+
+    /**
+     * @param bean null if it does not exist yet
+     * @param isExactlyOnce whether it is an activity with a transaction
+     */
+    public BackgroundMethod create(
+            Class<?> beanClass, Method method, @Nullable Object bean, boolean isNewApi, boolean isExactlyOnce) {
+        if (isNewApi) {
+            hasNewApi = true;
+        }
+        ProxyAdvice advice = new ProxyAdvice(beanClass, method);
+        if (bean != null) {
+            advice.prepare(bean, isExactlyOnce);
+        }
+        boolean isReactive = KotlinMethods.isSuspending(method) || BeanInvoker.publisherOf(method) != null;
+        boolean takesThread =
+                !isReactive && !hasVirtualThreads && !advice.isAsync() && !BeanInvoker.returnsStage(method);
+        int original = takesThread ? MethodLimits.ORIGINAL : Integer.MAX_VALUE;
+        int concurrency =
+                Objects.requireNonNullElse(settings.concurrency(), isNewApi ? MethodLimits.RECOMMENDED : original);
+        // A call in the queue of an executor needs no connection yet, and the tasks before it may wait for one.
+        ConnectionShare share = connections == null || advice.isAsync() ? null : connections.of(beanClass, method);
+        MethodLimits limits = new MethodLimits(
+                ClassUtils.getUserClass(beanClass).getSimpleName() + "." + method.getName(),
+                isReactive ? Integer.MAX_VALUE : concurrency,
+                takesThread,
+                share,
+                isNewApi || isExactlyOnce || settings.concurrency() != null || settings.connections() != null);
+        return new BackgroundMethod(limits, advice, admission, stored, crashes);
+    }
+
+    boolean hasNewApi() {
+        return hasNewApi;
+    }
+
+    void close() {
+        BlockingCalls.await(crashes.close(), "a shutdown", "another thread");
+    }
+}

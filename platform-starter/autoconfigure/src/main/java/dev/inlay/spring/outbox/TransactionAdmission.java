@@ -1,0 +1,127 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.internal.call.ConnectionShare;
+import dev.inlay.internal.call.Ticket;
+import dev.inlay.spring.internal.call.ConnectionShares;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.jta.JtaTransactionManager;
+
+/** Lets the transactions of background work wait for their share of a pool. Only for the thread that starts the application. */
+final class TransactionAdmission implements ConnectionShares {
+
+    private static final Set<Integer> WITHOUT_TRANSACTION = Set.of(
+            TransactionDefinition.PROPAGATION_SUPPORTS,
+            TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
+            TransactionDefinition.PROPAGATION_NEVER);
+
+    private final ConfigurableListableBeanFactory beans;
+    private final @Nullable Integer limit;
+
+    /** By data source or connection factory. */
+    private final Map<Object, ConnectionShare> shares = new HashMap<>();
+
+    /** @param limit the value of {@code inlay.background.connections} */
+    TransactionAdmission(ConfigurableListableBeanFactory beans, @Nullable Integer limit) {
+        this.beans = beans;
+        this.limit = limit;
+        beans.getBeansOfType(PlatformTransactionManager.class, false, false)
+                .values()
+                .forEach(this::listenTo);
+    }
+
+    private void listenTo(PlatformTransactionManager bean) {
+        ConnectionShare share = shareOf(bean);
+        if (share != null && unwrap(bean) instanceof ConfigurableTransactionManager manager) {
+            List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+            listeners.add(new Listener(share));
+            manager.setTransactionExecutionListeners(listeners);
+        }
+    }
+
+    private static Object unwrap(Object bean) {
+        Object target = AopProxyUtils.getSingletonTarget(bean);
+        return target == null ? bean : unwrap(target);
+    }
+
+    @Override
+    public @Nullable ConnectionShare of(Class<?> beanClass, Method method) {
+        DeclaredTransactions declared = new DeclaredTransactions(beans);
+        TransactionAttribute attribute = declared.attributeOf(beanClass, method);
+        try {
+            return attribute == null || WITHOUT_TRANSACTION.contains(attribute.getPropagationBehavior())
+                    ? null
+                    : shareOf(declared.managerOf(beanClass, attribute));
+        } catch (NoSuchBeanDefinitionException reportedByEachCall) {
+            return null;
+        }
+    }
+
+    private @Nullable ConnectionShare shareOf(TransactionManager manager) {
+        Object pool = manager instanceof JtaTransactionManager
+                ? beans.getBeanProvider(DataSource.class).getIfUnique()
+                : Pools.property(
+                        unwrap(manager),
+                        manager instanceof ReactiveTransactionManager ? "connectionFactory" : "dataSource");
+        return pool == null || (limit != null && limit == 0) ? null : shares.computeIfAbsent(pool, this::newShare);
+    }
+
+    private ConnectionShare newShare(Object pool) {
+        int size = Pools.sizeOf(pool);
+        int allButOne = Math.max(1, (size == 0 ? Pools.USUAL_SIZE : size) - 1);
+        return new ConnectionShare(limit == null ? allButOne : limit, limit != null || Pools.isLazy(pool) ? 0 : size);
+    }
+
+    /** Sees the transactions that begin anywhere below a method. */
+    private record Listener(ConnectionShare share) implements TransactionExecutionListener {
+
+        @Override
+        public void beforeBegin(TransactionExecution transaction) {
+            Ticket ticket = Ticket.current();
+            if (ticket != null) {
+                ticket.beforeTransaction(share, transaction);
+            }
+        }
+
+        @Override
+        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+            if (failure != null) {
+                ended(transaction);
+            }
+        }
+
+        @Override
+        public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+            ended(transaction);
+        }
+
+        @Override
+        public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+            ended(transaction);
+        }
+
+        private static void ended(TransactionExecution transaction) {
+            Ticket ticket = Ticket.current();
+            if (ticket != null) {
+                ticket.afterTransaction(transaction);
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.inlay.internal.call;
+
+import dev.inlay.time.internal.CallerContext;
+import dev.inlay.time.internal.InterruptibleCall;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/** What every kind of background work goes through to call one method: admission, context, advice and the crash guard. Thread-safe. */
+public final class BackgroundMethod {
+
+    private final WorkAdmission admission;
+    private final WorkAdmission.Lane lane;
+    private final MethodAdvice advice;
+    private final StoredContext context;
+    private final CrashGuard crashes;
+
+    public BackgroundMethod(
+            MethodLimits limits,
+            MethodAdvice advice,
+            WorkAdmission admission,
+            StoredContext context,
+            CrashGuard crashes) {
+        this.admission = admission;
+        this.lane = new WorkAdmission.Lane(limits);
+        this.advice = advice;
+        this.context = context;
+        this.crashes = crashes;
+    }
+
+    /** See {@link MethodInvoker#capacity}. */
+    public int capacity() {
+        int places = lane.limits.concurrency() == Integer.MAX_VALUE ? MethodLimits.ORIGINAL : lane.limits.concurrency();
+        ConnectionShare share = lane.connections;
+        return share == null ? places : Math.min(places, Math.max(share.limit, share.poolSize));
+    }
+
+    public MethodAdvice advice() {
+        return advice;
+    }
+
+    /** The values of a {@link ContextText} that this application restores. */
+    public Map<String, String> readContext(String text) {
+        return context.equals(StoredContext.NONE) ? Map.of() : ContextText.read(text);
+    }
+
+    /** See {@link MethodInvoker#admit}. */
+    public <T> Mono<T> admit(int priority, Mono<T> work) {
+        return Mono.using(
+                () -> new Ticket(admission, lane, priority),
+                ticket -> {
+                    Mono<T> admitted = work.contextWrite(
+                            outer -> CallerContext.withScope(outer.put(Ticket.class, ticket), ticket::bind));
+                    Mono<Void> granted = admission.request(ticket, lane.connections);
+                    return granted == null ? admitted : granted.then(admitted);
+                },
+                ticket -> admission.release(ticket, true));
+    }
+
+    /** Gives a call the values that were stored with its work. */
+    public <T> Mono<T> inContext(Map<String, String> stored, Mono<T> call) {
+        return stored.isEmpty() ? call : call.contextWrite(outer -> context.restore(stored, outer));
+    }
+
+    /** For work that may have begun before. Fails with {@link CrashLoopException} if it has ended several processes. */
+    public <T> Mono<T> repeat(String id, Mono<T> call) {
+        return crashes.run(lane.limits.name(), id, call);
+    }
+
+    /** All steps, for a source that cannot tell a first delivery from a later one. */
+    public <T> Mono<T> deliver(Supplier<String> id, Map<String, String> stored, Mono<T> call) {
+        return admit(0, crashes.runIfCrashing(lane.limits.name(), id, inContext(stored, call)));
+    }
+
+    /** Runs code that calls the method and may block: on the method's executor, or else on the threads. A cancellation interrupts it. */
+    public Mono<Object> onThread(Scheduler threads, Supplier<Object> bean, Callable<@Nullable Object> code) {
+        if (!advice.isAsync()) {
+            return InterruptibleCall.on(threads, code);
+        }
+        Mono<Object> submitted = Mono.deferContextual(subscriber -> {
+            Ticket ticket = subscriber.get(Ticket.class);
+            Scheduler executor = advice.executor(bean.get());
+            ticket.setPaused(true);
+            return InterruptibleCall.on(executor == null ? Schedulers.immediate() : executor, () -> {
+                ticket.setPaused(false);
+                return code.call();
+            });
+        });
+        // An executor may block its caller, or run the task on that thread.
+        return submitted.subscribeOn(threads);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.inlay.internal.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+class WorkAdmissionTests {
+
+    private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+    private final WorkAdmission admission = new WorkAdmission(TimeSource.of(clock));
+    private final ConnectionShare share = new ConnectionShare(1, 2);
+
+    private WorkAdmission.Lane method(@Nullable ConnectionShare connections, boolean isFirm) {
+        return new WorkAdmission.Lane(new MethodLimits("method", 10, true, connections, isFirm));
+    }
+
+    private Ticket call(WorkAdmission.Lane lane, int priority) {
+        Ticket ticket = new Ticket(admission, lane, priority);
+        Mono<Void> granted = admission.request(ticket, lane.connections);
+        assertThat(ticket.hasPlace).isEqualTo(granted == null);
+        return ticket;
+    }
+
+    @Test
+    void priority_orders_the_calls_of_a_method_and_starves_no_other_method() {
+        WorkAdmission.Lane busy = method(share, true);
+        Ticket first = call(busy, 0);
+        Ticket later = call(busy, 1);
+        Ticket urgent = call(busy, 2);
+        Ticket other = call(method(share, true), -1);
+        admission.release(call(busy, 3), true);
+
+        List<Ticket> order = List.of(first, urgent, other, later);
+        for (Ticket next : order) {
+            assertThat(order).filteredOn(each -> each.hasPlace).containsExactly(next);
+            admission.release(next, true);
+        }
+        assertThat(share.held).isZero();
+    }
+
+    @Test
+    void a_transaction_that_awaits_a_workflow_lets_its_activity_in() {
+        WorkAdmission.Lane jobs = method(share, true);
+        Ticket job = call(jobs, 0);
+        Ticket nextJob = call(jobs, 0);
+        Ticket activity = call(method(share, true), 0);
+
+        Ticket.awaitingWorkflow(Mono.never())
+                .contextWrite(context -> context.put(Ticket.class, job))
+                .subscribe();
+
+        assertThat(activity.hasPlace).isTrue();
+        assertThat(nextJob.hasPlace).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void only_a_method_that_was_written_without_limits_gets_the_whole_pool_when_nothing_ends(boolean isFirm) {
+        WorkAdmission.Lane lane = method(share, isFirm);
+        List<Ticket> calls = List.of(call(lane, 0), call(lane, 0), call(lane, 0));
+
+        clock.advanceTimeBy(Duration.ofMinutes(1));
+
+        assertThat(calls).map(each -> each.hasPlace).containsExactly(true, !isFirm, false);
+    }
+
+    @Test
+    void the_wait_for_a_connection_is_no_part_of_a_timeout() throws InterruptedException {
+        Ticket holder = call(method(share, true), 0);
+        Ticket waiter = call(method(null, true), 0);
+        CompletableFuture<Long> timeout = waiter.after(Duration.ofSeconds(5)).toFuture();
+        Thread thread = new Thread(() -> waiter.beforeTransaction(share, "transaction"));
+        thread.start();
+        await().until(() -> thread.getState() == Thread.State.WAITING);
+
+        clock.advanceTimeBy(Duration.ofMinutes(1));
+        admission.release(holder, true);
+        thread.join();
+
+        clock.advanceTimeBy(Duration.ofSeconds(4));
+        assertThat(timeout).isNotDone();
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        assertThat(timeout).isCompleted();
+    }
+}

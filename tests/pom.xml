@@ -23,6 +23,7 @@
   <modules>
     <module>startup-applications</module>
     <module>starter</module>
+    <module>background-work</module>
     <module>caller-context</module>
     <module>wire</module>
     <module>guest-applications</module>

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.background;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.inlay.state;
 
+import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.internal.call.CrashGuard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,8 +86,16 @@ final class StoreRequests {
     static StateQueryResult withoutPrefix(StateQueryResult result, KeyPrefix prefix) {
         List<StoreGetResult> items = new ArrayList<>(result.items().size());
         for (StoreGetResult item : result.items()) {
-            items.add(withoutPrefix(item, prefix));
+            if (!isRecordOfCrashes(item.key())) {
+                items.add(withoutPrefix(item, prefix));
+            }
         }
         return new StateQueryResult(items, result.token(), result.metadata());
+    }
+
+    /** An application without actors has these too, and its queries expect only its own values. */
+    private static boolean isRecordOfCrashes(String key) {
+        return key.endsWith(KeyPrefix.SEPARATOR + CrashGuard.KIND)
+                && key.contains(KeyPrefix.SEPARATOR + InternalActorTypes.PREFIX);
     }
 }

@@ -186,6 +186,18 @@ class StateClientTests {
     }
 
     @Test
+    void a_query_leaves_out_the_records_of_crashes() {
+        store.values.put("app||crashes", new StoredValue(StateValue.json(new byte[] {'1'}), "1"));
+        store.values.put(
+                "app||dapr.internal.default.app.activity||processes||crashes",
+                new StoredValue(StateValue.raw(new byte[] {'a'}), "1"));
+        StatePage<Integer> page =
+                Objects.requireNonNull(client.query(new StateQuery(null, List.of(), 0, null, Map.of()), INTEGER)
+                        .block(StateFixture.LIMIT));
+        assertThat(page.entries()).extracting(StateEntry::key).containsExactly("crashes");
+    }
+
+    @Test
     void every_operation_is_observed() {
         run(client.get("k", Integer.class));
         run(client.save("k", 1));

@@ -4,6 +4,7 @@ import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.InterruptibleCall;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -13,11 +14,16 @@ import reactor.core.scheduler.Schedulers;
 /** What every kind of background work goes through to call one method: admission, context, advice and the crash guard. Thread-safe. */
 public final class BackgroundMethod {
 
+    private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final WorkAdmission admission;
     private final WorkAdmission.Lane lane;
     private final MethodAdvice advice;
     private final StoredContext context;
     private final CrashGuard crashes;
+
+    /** When the allowance of counted repetitions is full again. Guarded by this. */
+    private long refilledNanos;
 
     public BackgroundMethod(
             MethodLimits limits,
@@ -30,6 +36,7 @@ public final class BackgroundMethod {
         this.advice = advice;
         this.context = context;
         this.crashes = crashes;
+        this.refilledNanos = admission.time().nanoTime();
     }
 
     /** See {@link MethodInvoker#capacity}. */
@@ -68,7 +75,20 @@ public final class BackgroundMethod {
 
     /** For work that may have begun before. Fails with {@link CrashLoopException} if it has ended several processes. */
     public <T> Mono<T> repeat(String id, Mono<T> call) {
-        return crashes.run(lane.limits.name(), id, call);
+        String name = lane.limits.name();
+        return Mono.defer(
+                () -> takeAllowance() ? crashes.run(name, id, call) : crashes.runIfCrashing(name, () -> id, call));
+    }
+
+    /** All of a backlog may be repetitions, and counting each would multiply its cost. What a crash has interrupted is at its head. */
+    private synchronized boolean takeAllowance() {
+        long now = admission.time().nanoTime();
+        long used = Math.max(0, refilledNanos - now);
+        if (used >= MethodLimits.RECOMMENDED * COUNT_INTERVAL_NANOS) {
+            return false;
+        }
+        refilledNanos = now + used + COUNT_INTERVAL_NANOS;
+        return true;
     }
 
     /** All steps, for a source that cannot tell a first delivery from a later one. */

@@ -21,6 +21,9 @@ public final class CrashGuard {
     /** Longer than the longest quarantine. */
     public static final Duration MEMORY = Duration.ofHours(2);
 
+    /** The last part of the keys of the records. */
+    public static final String KIND = "crashes";
+
     private static final String CRASHES = "crashes";
     private static final String NOT_BEFORE = "notBefore";
 

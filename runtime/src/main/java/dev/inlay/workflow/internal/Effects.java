@@ -87,6 +87,10 @@ final class Effects {
                                 event, Events.failure(Events.CHILD_NOT_STARTED, ErrorMessages.of(error)), time.now())));
     }
 
+    boolean hasBacklog() {
+        return activities.hasBacklog();
+    }
+
     private boolean runsHere(Obligation activity) {
         return !settings.writesDaprReminders()
                 && messenger.isOwn(activity.appId())

@@ -24,6 +24,9 @@ final class Guard {
     /** Of a guard that replaces one that has fired. */
     static final Duration DELAY = Duration.ofSeconds(10);
 
+    /** The same while thousands of workflows wait for their activities. Shorter than the idle timeout of their actors. */
+    private static final Duration BACKLOG_DELAY = Duration.ofSeconds(25);
+
     /** Most steps and activities end within this time, and after a crash somebody may be waiting for them. */
     static final Duration FIRST_DELAY = Duration.ofSeconds(3);
 
@@ -63,8 +66,8 @@ final class Guard {
     }
 
     /** The same when a guard has fired. What is still owed then takes long. */
-    Mono<Void> renew() {
-        return ensure(DELAY);
+    Mono<Void> renew(boolean hasBacklog) {
+        return ensure(hasBacklog ? BACKLOG_DELAY : DELAY);
     }
 
     private Mono<Void> ensure(Duration delay) {

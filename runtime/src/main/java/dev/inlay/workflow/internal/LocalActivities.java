@@ -36,6 +36,9 @@ final class LocalActivities {
 
     private static final Duration LATE_DELIVERY = Duration.ofMinutes(1);
 
+    /** Of workflows. Their guards alone would cost the store some hundred operations a second. */
+    private static final int BACKLOG = 1_000;
+
     private final Worker worker;
     private final Messenger messenger;
     private final Function<String, @Nullable WorkflowActor> active;
@@ -85,6 +88,10 @@ final class LocalActivities {
 
     synchronized boolean hasFreeSlot() {
         return count < slots;
+    }
+
+    synchronized boolean hasBacklog() {
+        return running.size() > BACKLOG;
     }
 
     /** Whether the activities of this workflow alone take all slots. */

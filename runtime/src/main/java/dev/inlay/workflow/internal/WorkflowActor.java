@@ -338,7 +338,7 @@ final class WorkflowActor {
         isWokenInVain = !Guard.isGuard(reminder) && instance.inbox().isEmpty();
         boolean inheritsRow = inherits && indexRow.isIndexed();
         boolean isOwing = isOwing() || inheritsRow || inherited.stream().anyMatch(Obligation::needsGuard);
-        Mono<Void> guarded = isOwing ? guard.renew() : Mono.empty();
+        Mono<Void> guarded = isOwing ? guard.renew(parts.effects().hasBacklog()) : Mono.empty();
         whileBusy(letter, isOwn ? guarded : guarded.then(store.checkFence(inherits)), !isOwn, () -> {
             inherited.forEach(each -> debts.add(each, true));
             if (inheritsRow) {

@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** A new guard stands for a new process, and a call that never ends for one during a crash. */
@@ -114,6 +117,42 @@ class CrashGuardTests {
         assertThat(reads).isOne();
         clock.advanceTimeBy(Duration.ofMinutes(6));
         assertThat(stored).isEmpty();
+    }
+
+    @Test
+    void only_the_head_of_a_backlog_is_counted() {
+        CrashGuard guard = restart();
+        BackgroundMethod method = new BackgroundMethod(
+                new MethodLimits("method", 1, true, null, true),
+                new NoAdvice(),
+                new WorkAdmission(TimeSource.of(clock)),
+                StoredContext.NONE,
+                guard);
+
+        for (int i = 0; i < 1000; i++) {
+            subscribe(method.repeat("job" + i, Mono.fromRunnable(() -> log.add("job"))));
+        }
+
+        assertThat(log).hasSize(1000).containsOnly("job");
+        assertThat(reads).isEqualTo(MethodLimits.RECOMMENDED + 1);
+    }
+
+    private static final class NoAdvice implements MethodAdvice {
+        @Override
+        public boolean isAsync() {
+            return false;
+        }
+
+        @Override
+        public @Nullable Scheduler executor(Object bean) {
+            return null;
+        }
+
+        @Override
+        public @Nullable Object callWith(MethodAdvice.Around addition, Object bean, Callable<@Nullable Object> call)
+                throws Exception {
+            return addition.apply(call);
+        }
     }
 
     @Test

@@ -47,7 +47,8 @@ public final class BackgroundMethods {
         this.settings = properties.background();
         this.hasVirtualThreads = VirtualThreads.areEnabled(context.getEnvironment());
         this.admission = new WorkAdmission(runtime.time());
-        this.crashes = new CrashGuard(SideStore.of(runtime, "crashes", CrashGuard.MEMORY), runtime.time(), !isTest);
+        this.crashes =
+                new CrashGuard(SideStore.of(runtime, CrashGuard.KIND, CrashGuard.MEMORY), runtime.time(), !isTest);
         this.stored = context.getBean(StoredContext.class);
         this.connections = context.getBeanProvider(ConnectionShares.class).getIfAvailable();
     }

@@ -1,15 +1,18 @@
 package dev.inlay.job;
 
 import dev.inlay.scheduler.FailurePolicy;
+import dev.inlay.scheduler.internal.ScheduleSyntax;
 import dev.inlay.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The schedule of a job and its policy for failures, for {@link JobClient}.
  *
- * <p>Start from {@link #at}, {@link #after}, {@link #every} or {@link #cron}. The options are immutable, so each method
+ * <p>Start from {@link #at}, {@link #after}, {@link #every}, {@link #fixedDelay}, {@link #cron} or {@link #springCron}.
+ * The options are immutable, so each method
  * that changes an option returns a copy. They are validated when the job is scheduled.
  *
  * @param schedule a cron expression with seconds, or a period such as {@code @every 5m}, or a shortcut such as
@@ -60,9 +63,9 @@ public record JobOptions(
     /**
      * Returns options that trigger a job by a cron expression.
      *
-     * <p>The six fields are second, minute, hour, day of month, month and day of week. The syntax differs from that of
-     * Spring: Sunday is 0, and {@code L}, {@code W} and {@code #} are not supported. If both the day of month and the
-     * day of week are restricted, it is sufficient that one of them matches.
+     * <p>The six fields are second, minute, hour, day of month, month and day of week. If both the day of month and
+     * the day of week are restricted, it is sufficient that one of them matches. An expression with {@code L}, {@code W},
+     * {@code #}, or 7 for Sunday has the meaning of {@link #springCron} instead.
      *
      * @param expression an expression such as {@code 0 30 8 * * MON-FRI}, optionally with a time zone, as in
      *     {@code TZ=Europe/Berlin 0 30 8 * * *}, or a shortcut such as {@code @hourly} or {@code @daily}
@@ -70,6 +73,31 @@ public record JobOptions(
      */
     public static JobOptions cron(String expression) {
         return new JobOptions(expression, null, null, null, null);
+    }
+
+    /**
+     * Returns options that trigger a job by a cron expression with the syntax and the meaning of Spring's {@code @Scheduled}.
+     *
+     * <p>A day must match both the day of month and the day of week. Due times that pass during a run are left out. Dapr's
+     * scheduler refuses such a job.
+     *
+     * @param expression an expression such as {@code 0 0 9 1-7 * MON} or {@code 0 0 18 LW * *}
+     * @param zone the time zone in which the expression is evaluated
+     * @return the new options
+     */
+    public static JobOptions springCron(String expression, ZoneId zone) {
+        return cron(ScheduleSyntax.SPRING + "TZ=" + zone.getId() + " " + expression.strip());
+    }
+
+    /**
+     * Returns options that trigger a job repeatedly with a pause between its runs, for the first time one delay after it is
+     * scheduled. Dapr's scheduler refuses such a job.
+     *
+     * @param delay the time from the end of one run to the start of the next, at least one millisecond
+     * @return the new options
+     */
+    public static JobOptions fixedDelay(Duration delay) {
+        return cron("@every " + Durations.format(delay) + ScheduleSyntax.AFTER_RUN);
     }
 
     /**

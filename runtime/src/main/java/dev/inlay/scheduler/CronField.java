@@ -1,5 +1,6 @@
 package dev.inlay.scheduler;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
@@ -69,6 +70,49 @@ enum CronField {
             }
         }
         return isAny ? "*" : values.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    /**
+     * The values of a list in Spring's dialect. Its week runs from 1 to 7, but Sunday is 0 at the start of a range.
+     *
+     * @throws IllegalArgumentException if the list is invalid
+     */
+    BitSet springValues(String text) {
+        BitSet values = new BitSet();
+        for (String item : text.split(",", -1)) {
+            Matcher range = RANGE.matcher(item);
+            if (item.isEmpty() || item.startsWith("/") || !range.matches()) {
+                throw new IllegalArgumentException("'" + item + "' is no value, range or step");
+            }
+            boolean isWhole = range.group(1) == null;
+            boolean hasStep = range.group(3) != null;
+            int first = isWhole ? (this == DAY_OF_WEEK ? 1 : min) : springValue(range.group(1));
+            int last = isWhole || hasStep ? springMax() : first;
+            if (range.group(2) != null) {
+                last = springValue(range.group(2));
+                first = this == DAY_OF_WEEK && first != last ? first % springMax() : first;
+            }
+            int step = hasStep ? Integer.parseInt(range.group(3)) : 1;
+            if (first > last || step == 0) {
+                throw new IllegalArgumentException("'" + item + "' has a step of 0, or ends before it begins");
+            }
+            for (int value = first; value <= last; value += step) {
+                values.set(value);
+            }
+        }
+        return values;
+    }
+
+    int springValue(String text) {
+        int value = this == DAY_OF_WEEK && text.equals("SUN") ? springMax() : value(text);
+        if (value < min || value > springMax()) {
+            throw new IllegalArgumentException(text + " is not in the range from " + min + " to " + springMax());
+        }
+        return value;
+    }
+
+    private int springMax() {
+        return this == DAY_OF_WEEK ? max + 1 : max;
     }
 
     /** Below the minimum if the text is neither a number nor a name. */

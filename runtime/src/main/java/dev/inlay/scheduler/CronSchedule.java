@@ -5,6 +5,7 @@ import com.cronutils.model.definition.CronDefinition;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
+import dev.inlay.scheduler.internal.ScheduleSyntax;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -53,17 +54,21 @@ record CronSchedule(ExecutionTime times, ZoneId zone) implements Rhythm {
             .instance();
 
     /**
-     * Reads a cron expression.
+     * Reads a cron expression. It is a {@link SpringCron} if it says so, or has days that only that dialect allows.
      *
      * @param defaultZone the time zone unless the expression names one
      * @throws IllegalArgumentException if it is invalid; the message says why
      */
-    static CronSchedule parse(String text, ZoneId defaultZone) {
-        Matcher withZone = WITH_ZONE.matcher(text.strip());
+    static Rhythm parse(String text, ZoneId defaultZone) {
+        String plain = ScheduleSyntax.withoutSpring(text).strip();
+        Matcher withZone = WITH_ZONE.matcher(plain);
         boolean hasZone = withZone.matches();
-        String expression = hasZone ? withZone.group(2).strip() : text.strip();
+        String expression = hasZone ? withZone.group(2).strip() : plain;
         try {
             ZoneId zone = hasZone ? ZoneId.of(withZone.group(1)) : defaultZone;
+            if (text.startsWith(ScheduleSyntax.SPRING) || ScheduleSyntax.hasSpringDays(expression)) {
+                return SpringCron.parse(expression, zone);
+            }
             // Both mean any day, but the library knows the question mark only in dialects that require it.
             Cron cron = new CronParser(DIALECT).parse(CronField.expandAll(expression.replace('?', '*')));
             return new CronSchedule(ExecutionTime.forCron(cron), zone);

@@ -18,6 +18,24 @@ interface Rhythm {
      */
     @Nullable Instant after(Instant previous, Instant covered);
 
+    /** Whether a trigger covers the time until its end, and not only until its start. */
+    default boolean countsFromEnd() {
+        return false;
+    }
+
+    /** A constant time after the end of each trigger. */
+    record FixedDelay(Duration delay) implements Rhythm {
+        @Override
+        public Instant after(Instant previous, Instant covered) {
+            return covered.truncatedTo(ChronoUnit.MILLIS).plusMillis(Math.max(1, delay.toMillis()));
+        }
+
+        @Override
+        public boolean countsFromEnd() {
+            return true;
+        }
+    }
+
     /** At a constant distance in whole milliseconds, at least one. */
     static Rhythm every(Duration duration) {
         long period = Math.max(1, duration.toMillis());

@@ -1,6 +1,7 @@
 package dev.inlay.scheduler;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.scheduler.internal.ScheduleSyntax;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -43,7 +44,7 @@ public final class TriggerTimes {
         checkLength("the schedule", job.schedule());
         checkLength("the due time", job.dueTime());
         checkLength("the TTL", job.ttl());
-        Duration period = job.schedule() == null ? null : RepeatedPeriod.ofSchedule(job.schedule());
+        Duration period = job.schedule() == null ? null : periodOf(job.schedule());
         if (period != null) {
             RepeatedPeriod.checkRate(period, job.repeats());
         }
@@ -181,6 +182,11 @@ public final class TriggerTimes {
         return next == null ? null : notAfter(last, next);
     }
 
+    /** As {@link #nextAfter}, but a fixed delay and Spring's cron count from the end of the trigger. */
+    public @Nullable Instant nextAfterRun(Instant previous, int triggered, Instant began, Instant ended) {
+        return nextAfter(previous, triggered, rhythm.countsFromEnd() ? ended : began);
+    }
+
     private static @Nullable Instant notAfter(Instant last, Instant time) {
         return time.isAfter(last) ? null : time;
     }
@@ -193,12 +199,21 @@ public final class TriggerTimes {
         if (schedule == null || schedule.isEmpty()) {
             return Rhythm.ONCE;
         }
-        Duration period = RepeatedPeriod.ofSchedule(schedule);
-        return period == null ? CronSchedule.parse(schedule, zone) : Rhythm.every(period);
+        Duration period = periodOf(schedule);
+        if (period == null) {
+            return CronSchedule.parse(schedule, zone);
+        }
+        return schedule.endsWith(ScheduleSyntax.AFTER_RUN) ? new Rhythm.FixedDelay(period) : Rhythm.every(period);
+    }
+
+    /** Of a fixed rate or a fixed delay; null for other schedules. */
+    private static @Nullable Duration periodOf(String schedule) {
+        int suffix = schedule.endsWith(ScheduleSyntax.AFTER_RUN) ? ScheduleSyntax.AFTER_RUN.length() : 0;
+        return RepeatedPeriod.ofSchedule(schedule.substring(0, schedule.length() - suffix));
     }
 
     private static boolean hasNoPause(@Nullable String schedule) {
-        Duration period = schedule == null ? null : RepeatedPeriod.ofSchedule(schedule);
+        Duration period = schedule == null ? null : periodOf(schedule);
         return period != null && (period.isZero() || period.isNegative());
     }
 

@@ -35,7 +35,7 @@ class CronPropertyTests {
     void theNextTimeIsTheFirstThatMatches(
             @ForAll("expressions") List<Field> fields, @ForAll @LongRange(max = FOUR_YEARS_IN_MILLIS) long millis) {
         String text = fields.stream().map(Field::text).collect(Collectors.joining(" "));
-        CronSchedule schedule = CronSchedule.parse(text, ZoneOffset.UTC);
+        Rhythm schedule = CronSchedule.parse(text, ZoneOffset.UTC);
 
         Instant time = START.plusMillis(millis);
         for (int i = 0; i < 3 && time != null; i++) {
@@ -53,7 +53,7 @@ class CronPropertyTests {
             @ForAll boolean isSecondChange,
             @ForAll @LongRange(min = -7200, max = 7200) long seconds) {
         String text = fields.stream().limit(3).map(Field::text).collect(Collectors.joining(" ", "", " * * *"));
-        CronSchedule schedule = CronSchedule.parse(text, zone);
+        Rhythm schedule = CronSchedule.parse(text, zone);
         Instant change = zone.getRules().nextTransition(START).getInstant();
         if (isSecondChange) {
             change = zone.getRules().nextTransition(change).getInstant();

@@ -97,7 +97,10 @@ class CronScheduleTests {
                     61 * * * * *      | 61 not in range [0, 59]
                     * * * 0 * *       | 0 not in range [1, 31]
                     * * * * 13 *      | 13 not in range [1, 12]
-                    * * * * * 7       | 7 not in range [0, 6]
+                    * * * * * 8       | 8 not in range
+                    * * * 32W * *     | 32 is not in the range
+                    * * * * * MON#6   | MON#6
+                    @spring 0 0 22-2 * * * | ends before it begins
                     * * * * * monday  | MONDAY
                     */0 * * * * *     | Period 0
                     1-2-3 * * * * *   | 1-2-3

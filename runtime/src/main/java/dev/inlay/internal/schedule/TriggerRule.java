@@ -79,7 +79,7 @@ public final class TriggerRule {
             return new Step(new NextAttempt(progress.failed(), now.plus(interval)), false, null);
         }
         try {
-            Instant next = nextDue(job, progress, began);
+            Instant next = nextDue(job, progress, began, now);
             return new Step(next == null ? null : new NextAttempt(progress.done(next), next), hasFailed, null);
         } catch (RuntimeException e) {
             // Another release has accepted the job.
@@ -120,13 +120,14 @@ public final class TriggerRule {
         return value.compareTo(max) > 0 ? max : value;
     }
 
-    private @Nullable Instant nextDue(Job job, Progress progress, Instant began) {
+    private @Nullable Instant nextDue(Job job, Progress progress, Instant began, Instant ended) {
         if (job.schedule() == null || job.schedule().isEmpty()) {
             return null;
         }
         // The due time has been used. Only a TTL counts from it, so otherwise it need not be valid any more.
         String dueTime = job.ttl() == null || job.ttl().isEmpty() ? "0s" : job.dueTime();
-        return times(job, dueTime, progress.created()).nextAfter(progress.due(), progress.triggered() + 1, began);
+        return times(job, dueTime, progress.created())
+                .nextAfterRun(progress.due(), progress.triggered() + 1, began, ended);
     }
 
     private TriggerTimes times(Job job, @Nullable String dueTime, Instant created) {

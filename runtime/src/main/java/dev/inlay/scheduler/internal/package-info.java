@@ -1,0 +1,5 @@
+/** The syntax of stored schedules. */
+@NullMarked
+package dev.inlay.scheduler.internal;
+
+import org.jspecify.annotations.NullMarked;

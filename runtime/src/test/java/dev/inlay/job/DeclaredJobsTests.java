@@ -3,7 +3,11 @@ package dev.inlay.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.control.RunQuery;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobHandler;
@@ -12,12 +16,16 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.scheduler.JobTarget;
+import dev.inlay.scheduler.internal.ScheduleSyntax;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -165,18 +173,71 @@ class DeclaredJobsTests {
                 .isThrownBy(() -> without.start(NEW).block());
     }
 
+    @Test
+    void anOlderSchedulerGetsWhatItUnderstandsAndTheRestAfterItsUpgrade() {
+        scheduler.isOld = true;
+        DeclaredJobs instance = start(Map.of(
+                "delay",
+                "@every 1h after each run",
+                "monday",
+                "@spring 0 0 9 1-7 * MON",
+                "plain",
+                "@spring 0 0 9 * * MON"));
+        assertThat(schedules()).isEqualTo(Map.of("plain", "0 0 9 * * MON"));
+
+        scheduler.isOld = false;
+        clock.advanceTimeBy(SETTLED);
+        assertThat(scheduler.changes).containsExactly("schedule plain", "schedule delay", "schedule monday");
+
+        instance.stop();
+        start(Map.of());
+        clock.advanceTimeBy(SETTLED);
+        assertThat(scheduler.jobs).isEmpty();
+    }
+
+    @Test
+    void aJobThatAnOldInstanceHasLeftWithoutANextTimeIsScheduledAgain() {
+        start(Map.of("last", "0 0 9 L * *", "delay", "@every 1h after each run"));
+        scheduler.changes.clear();
+        scheduler.neverDue.add("last");
+        clock.advanceTimeBy(SETTLED);
+
+        assertThat(scheduler.changes).containsExactly("schedule last");
+    }
+
+    @Test
+    void aJobWithoutAScheduleIsCreatedOnceForAStart() {
+        new DeclaredJobs(scheduler, TimeSource.of(clock))
+                .declare(Map.of("once", JobOptions.after(Duration.ZERO), "daily", JobOptions.cron("@daily")))
+                .block();
+        scheduler.jobs.remove("once");
+        clock.advanceTimeBy(SETTLED);
+
+        assertThat(scheduler.changes).containsExactly("schedule daily", "schedule once");
+    }
+
     private void put(String name, String schedule, JobData data) {
         scheduler.jobs.put(
                 name, new Job(new JobKey(JobTarget.APPLICATION, name), schedule, null, null, null, data, null));
     }
 
     /** Keeps jobs without triggering them. Each change of a job would restart it. */
-    private static final class SharedScheduler implements JobScheduler {
+    private static final class SharedScheduler implements JobScheduler, JobControl {
 
         final Map<String, Job> jobs = new TreeMap<>();
         final List<String> changes = new ArrayList<>();
         Predicate<Integer> fails = call -> false;
         int calls;
+        boolean isOld;
+        final Set<String> neverDue = new HashSet<>();
+
+        @Override
+        public <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
+            String name = Objects.requireNonNull(((RunQuery) request).job());
+            Instant next = neverDue.contains(name) ? TriggerRule.NEVER : Instant.EPOCH;
+            return Mono.just(new JobStatus(name, name, JobStatus.State.SCHEDULED, next, 0))
+                    .cast(operation.replyType());
+        }
 
         private Mono<Void> call() {
             return Mono.defer(() -> fails.test(++calls)
@@ -195,6 +256,10 @@ class DeclaredJobsTests {
 
         @Override
         public Mono<Void> schedule(Job job, boolean overwrite) {
+            if (isOld && ScheduleSyntax.isExtended(String.valueOf(job.schedule()))) {
+                return Mono.error(new JobSchedulerException(Reason.FAILED, "unknown syntax", null));
+            }
+            neverDue.remove(job.key().name());
             return change("schedule", job.key(), () -> jobs.put(job.key().name(), job));
         }
 

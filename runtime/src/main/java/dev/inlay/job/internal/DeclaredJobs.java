@@ -1,6 +1,12 @@
 package dev.inlay.job.internal;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.schedule.CronDifference;
+import dev.inlay.internal.schedule.TriggerRule;
+import dev.inlay.job.JobOptions;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.control.RunQuery;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
@@ -8,10 +14,18 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobSchedulerException.Reason;
 import dev.inlay.scheduler.JobTarget;
+import dev.inlay.scheduler.internal.ScheduleSyntax;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -38,7 +52,10 @@ public final class DeclaredJobs {
     private final JobScheduler scheduler;
     private final TimeSource time;
     private final Disposable.Swap rounds = Disposables.swap();
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+    private final Set<String> pendingOnce = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> own = Map.of();
+    private volatile Map<String, JobOptions> options = Map.of();
     private volatile boolean isStart;
     private volatile boolean isFailing;
 
@@ -54,7 +71,26 @@ public final class DeclaredJobs {
      * @return completes after the first round, also if that will be retried; fails if there are schedules, but no scheduler
      */
     public Mono<Void> start(Map<String, String> schedules) {
-        own = Map.copyOf(schedules);
+        Map<String, JobOptions> jobs = new HashMap<>();
+        schedules.forEach((name, schedule) -> jobs.put(name, JobOptions.cron(schedule)));
+        return declare(jobs);
+    }
+
+    /**
+     * As {@link #start}. A due time and a failure policy apply when a job is created. A job without a schedule is created once for this
+     * start, unless it exists.
+     */
+    public Mono<Void> declare(Map<String, JobOptions> jobs) {
+        Map<String, String> schedules = new TreeMap<>();
+        jobs.forEach((name, job) -> {
+            if (job.schedule() == null) {
+                pendingOnce.add(name);
+            } else {
+                schedules.put(name, job.schedule());
+            }
+        });
+        options = Map.copyOf(jobs);
+        own = schedules;
         isStart = true;
         Sinks.Empty<Void> first = Sinks.empty();
         Mono<Boolean> round = Mono.defer(this::reconcile)
@@ -65,7 +101,7 @@ public final class DeclaredJobs {
                 .repeat()
                 .takeWhile(again -> again)
                 .subscribe(null, first::tryEmitError));
-        return first.asMono().onErrorComplete(error -> schedules.isEmpty());
+        return first.asMono().onErrorComplete(error -> jobs.isEmpty());
     }
 
     /** The jobs stay, for the other instances or the next start. */
@@ -74,10 +110,10 @@ public final class DeclaredJobs {
     }
 
     private Mono<Boolean> failed(Throwable error) {
-        if (isFailing || own.isEmpty()) {
+        if (isFailing || options.isEmpty()) {
             LOG.debug("The declared jobs cannot be updated: {}", ErrorMessages.of(error));
         } else {
-            LOG.warn("The schedules of @Job methods cannot be updated yet, retrying: {}", ErrorMessages.of(error));
+            LOG.warn("The schedules of job methods cannot be updated yet, retrying: {}", ErrorMessages.of(error));
         }
         isFailing = true;
         return Mono.just(true);
@@ -107,11 +143,13 @@ public final class DeclaredJobs {
                     .then(next.equals(stored) ? Mono.empty() : write(next))
                     .thenMany(Flux.fromIterable(own.entrySet()))
                     .filter(declared -> next.has(declared.getKey(), declared.getValue()))
-                    .concatMap(declared -> createOrReplace(job(declared.getKey(), declared.getValue())))
+                    .map(Map.Entry::getKey)
+                    .concatWith(Flux.fromIterable(pendingOnce))
+                    .concatMap(this::apply)
                     .then(Mono.fromSupplier(() -> {
                         isStart = false;
                         isFailing = false;
-                        return !isAlone && !next.jobs().isEmpty();
+                        return (!isAlone && !next.jobs().isEmpty()) || !refused.isEmpty();
                     }));
         });
     }
@@ -137,15 +175,79 @@ public final class DeclaredJobs {
                                 declared.schedule())));
     }
 
+    /** A job that the scheduler refuses does not hold up the others, and is tried again in each round. */
+    private Mono<Void> apply(String name) {
+        JobOptions declared = Objects.requireNonNull(options.get(name));
+        Job job = new Job(
+                key(name), declared.schedule(), declared.dueTime(), null, null, JobData.NONE, declared.failurePolicy());
+        return (job.schedule() == null ? scheduler.schedule(job, false) : createOrReplace(job))
+                // Another instance was faster.
+                .onErrorComplete(error -> hasReason(error, Reason.EXISTS))
+                .doOnSuccess(done -> {
+                    pendingOnce.remove(name);
+                    refused.remove(name);
+                })
+                .onErrorResume(DeclaredJobs::isRefusal, error -> Mono.fromRunnable(() -> report(job, error)));
+    }
+
+    private void report(Job job, Throwable refusal) {
+        if (refused.add(job.key().name())) {
+            LOG.error(
+                    "The job '{}' does not run until the scheduler accepts it: {}{}",
+                    job.key().name(),
+                    ErrorMessages.of(refusal),
+                    isExtended(job)
+                            ? ". Dapr's scheduler and those of earlier releases have no fixed delay, no L, W, # or 7, and not Spring's meaning of the day fields (cure: Inlay's current scheduler, or a schedule without these)"
+                            : "");
+        }
+    }
+
     /** A job that is the same is left alone, so it keeps its progress. */
     private Mono<Void> createOrReplace(Job declared) {
         return scheduler
                 .get(declared.key())
-                .map(present -> isSame(present, declared) ? Mono.<Void>empty() : schedule(declared, true))
-                .defaultIfEmpty(Mono.defer(() -> schedule(declared, false)))
-                .flatMap(change -> change)
-                // Another instance was faster.
-                .onErrorComplete(error -> hasReason(error, Reason.EXISTS));
+                .map(present -> isSame(present, declared) ? repair(present) : create(declared, true))
+                .defaultIfEmpty(Mono.defer(() -> create(declared, false)))
+                .flatMap(change -> change);
+    }
+
+    private Mono<Void> create(Job job, boolean overwrite) {
+        return schedule(job, overwrite).onErrorResume(DeclaredJobs::isRefusal, error -> {
+            String plain = inSyntaxOfDapr(job.schedule());
+            return plain == null ? Mono.error(error) : schedule(withSchedule(job, plain), overwrite);
+        });
+    }
+
+    /** An instance of an earlier release can trigger a job whose schedule it cannot read, and then leaves it without a next time. */
+    private Mono<Void> repair(Job present) {
+        JobControl control = isExtended(present) ? scheduler.extension(JobControl.class) : null;
+        if (control == null) {
+            return Mono.empty();
+        }
+        String name = present.key().name();
+        return control.call(ControlCall.STATUS, new RunQuery(name, name, false, 1, Duration.ZERO))
+                .filter(status -> !status.nextTime().isBefore(TriggerRule.NEVER))
+                .flatMap(status -> schedule(withSchedule(present, present.schedule()), true));
+    }
+
+    /** Null unless it is a cron expression of Spring that has the same days there. */
+    private static @Nullable String inSyntaxOfDapr(@Nullable String schedule) {
+        if (schedule == null || !schedule.startsWith(ScheduleSyntax.SPRING)) {
+            return null;
+        }
+        String plain = ScheduleSyntax.withoutSpring(schedule);
+        return ScheduleSyntax.isExtended(plain) || CronDifference.of(plain, ZoneOffset.UTC) == CronDifference.DAYS
+                ? null
+                : plain;
+    }
+
+    private static boolean isExtended(Job job) {
+        return job.schedule() != null && ScheduleSyntax.isExtended(job.schedule());
+    }
+
+    /** Without a due time. */
+    private static Job withSchedule(Job job, @Nullable String schedule) {
+        return new Job(job.key(), schedule, null, null, null, job.data(), job.failurePolicy());
     }
 
     private Mono<Void> schedule(Job job, boolean overwrite) {
@@ -157,8 +259,17 @@ public final class DeclaredJobs {
 
     /** Ignores the failure policy, which a scheduler may fill in, and the due time, which a job gets when it is moved. */
     private static boolean isSame(Job present, Job declared) {
-        return declared.equals(new Job(
-                present.key(), present.schedule(), null, present.ttl(), present.repeats(), present.data(), null));
+        String schedule = present.schedule();
+        return schedule != null
+                && present.ttl() == null
+                && present.repeats() == null
+                && !present.data().isPresent()
+                && (schedule.equals(declared.schedule()) || schedule.equals(inSyntaxOfDapr(declared.schedule())));
+    }
+
+    /** Not every scheduler tells an invalid job from another failure. */
+    private static boolean isRefusal(Throwable error) {
+        return hasReason(error, Reason.INVALID) || hasReason(error, Reason.FAILED);
     }
 
     private static boolean hasReason(Throwable error, Reason reason) {

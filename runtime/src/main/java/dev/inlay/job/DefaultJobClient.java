@@ -79,6 +79,7 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
             TaskCall.ForEach<T, E> call,
             Function<E, TaskOptions> options,
             ContextView caller) {
+        handlers.checkCall(type, call.getClass());
         String dataType = dataType(caller);
         List<dev.inlay.scheduler.Job> tasks = new ArrayList<>();
         items.forEach(item -> tasks.add(task(type, bean -> call.call(bean, item), options.apply(item), dataType)));

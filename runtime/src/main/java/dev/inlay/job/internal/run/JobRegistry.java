@@ -119,12 +119,21 @@ public final class JobRegistry {
         return new TreeSet<>(methods.keySet());
     }
 
+    /** For a function that {@link #record} gets only in a wrapper. */
+    public void checkCall(Class<?> type, Class<?> function) {
+        TaskRecorder current = recorder;
+        if (current != null) {
+            current.check(type, function);
+        }
+    }
+
     public <T> TaskRecorder.Recorded record(Class<T> type, TaskCall<T> call) {
         TaskRecorder current = recorder;
         if (current == null) {
-            throw new IllegalArgumentException("no bean of the type " + type.getSimpleName()
-                    + " has a method with @Durable, or the beans are still being created (cure: annotate the method"
-                    + " that the task calls; enqueue in an ApplicationRunner instead of a constructor or @PostConstruct)");
+            throw new IllegalArgumentException(
+                    "no bean of the type " + type.getSimpleName()
+                            + " has a method with @Durable, or the beans are still being created (cure: annotate the method"
+                            + " that the task calls; enqueue in an ApplicationRunner instead of a constructor or @PostConstruct)");
         }
         return current.record(type, call);
     }

@@ -9,6 +9,9 @@ public interface TaskRecorder {
     @SuppressWarnings("ArrayRecordComponent") // Is only passed on.
     record Recorded(JobDefinition method, byte[] arguments) {}
 
+    /** @throws IllegalArgumentException if the application's function would run a method instead of having its call recorded */
+    default void check(Class<?> type, Class<?> function) {}
+
     /** @throws IllegalArgumentException unless it calls exactly one method that may be enqueued */
     <T> Recorded record(Class<T> type, TaskCall<T> call);
 }

@@ -40,6 +40,8 @@ public final class AllowedBlockingCalls implements BlockHoundIntegration {
         builder.allowBlockingCallsInside("dev.inlay.time.internal.DetachedScheduler$Task", "dispose");
         // The log of the sidecar writes lines to its output, as System.out does, which BlockHound accepts by itself.
         builder.allowBlockingCallsInside("dev.inlay.process.log.LogOutput", "write");
+        // Reads a class file once, as loading a class does.
+        builder.allowBlockingCallsInside("dev.inlay.spring.job.TaskCallCheck", "read");
         // TLS and name resolution need random numbers, which the JDK reads from /dev/urandom.
         builder.allowBlockingCallsInside("java.security.SecureRandom", "nextBytes");
         // The AWS SDK waits for its connections to close on Netty's global executor, which is no event loop.

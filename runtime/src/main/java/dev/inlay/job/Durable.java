@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a method of a bean whose calls Inlay stores, so that they survive a restart and each runs on one instance.
  *
- * <p>Beside Spring's {@code @Scheduled}, the annotation makes that schedule durable:
+ * <p>Beside Spring's {@code @Scheduled}, the annotation makes that schedule durable. It still needs {@code @EnableScheduling}:
  *
  * <pre>{@code
  * @Durable

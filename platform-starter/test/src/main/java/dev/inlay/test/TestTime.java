@@ -13,7 +13,7 @@ import reactor.core.Exceptions;
  * time stands still until the test advances it. It advances by itself only while the test blocks for a call that waits,
  * for example for a retry.
  *
- * <p>{@code Instant.now()}, {@code @Scheduled} and components that are not in memory keep using real time. Application
+ * <p>{@code Instant.now()}, {@code @Scheduled} without {@code @Durable}, and components that are not in memory keep using real time. Application
  * code reads the virtual time from the {@link Clock} bean. This bean is thread-safe.
  */
 public final class TestTime {

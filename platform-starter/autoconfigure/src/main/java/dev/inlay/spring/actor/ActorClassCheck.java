@@ -3,6 +3,7 @@ package dev.inlay.spring.actor;
 import dev.inlay.actor.ActorContext;
 import dev.inlay.actor.ActorState;
 import dev.inlay.actor.typed.InvalidActorException;
+import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.pubsub.Topic;
 import java.lang.annotation.Annotation;
@@ -31,7 +32,7 @@ record ActorClassCheck(ConfigurableListableBeanFactory beans, BeanDependencies d
 
     /** They need an object that exists before the first call. */
     private static final List<Class<? extends Annotation>> FOR_BEANS =
-            List.of(Topic.class, Job.class, EventListener.class);
+            List.of(Topic.class, Job.class, Durable.class, EventListener.class);
 
     void check(Class<?> type) {
         ReflectionUtils.doWithFields(

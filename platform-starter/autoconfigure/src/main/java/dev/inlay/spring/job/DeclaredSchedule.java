@@ -1,19 +1,26 @@
 package dev.inlay.spring.job;
 
+import dev.inlay.internal.schedule.CronDifference;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobOptions;
 import dev.inlay.scheduler.TriggerTimes;
+import dev.inlay.scheduler.internal.ScheduleSyntax;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.StringValueResolver;
 
 /** Reads the schedule in a {@link Job @Job}. */
 final class DeclaredSchedule {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeclaredSchedule.class);
 
     /** As with {@code @Scheduled}. */
     private static final String DISABLED = "-";
@@ -48,7 +55,35 @@ final class DeclaredSchedule {
         String schedule = cron.isEmpty()
                 ? JobOptions.every(duration("every", every)).schedule()
                 : zone.isEmpty() ? cron : "TZ=" + zone + " " + cron;
+        return checked(Objects.requireNonNull(schedule));
+    }
+
+    private static String checked(String schedule) {
         TriggerTimes.of(schedule, null, null, null, TimeSource.system().now(), ZoneOffset.UTC);
+        return schedule;
+    }
+
+    /**
+     * Applies {@code inlay.jobs.spring-cron}. A schedule with the same due times keeps its text, and so its job and older schedulers.
+     *
+     * @param springCron null if the application has not chosen
+     */
+    static String withMeaning(String name, String schedule, @Nullable Boolean springCron) {
+        CronDifference difference = Boolean.FALSE.equals(springCron) || schedule.startsWith("@every")
+                ? CronDifference.NONE
+                : CronDifference.of(schedule, ZoneId.systemDefault());
+        if (difference == CronDifference.NONE) {
+            return schedule;
+        } else if (springCron != null) {
+            return checked(ScheduleSyntax.SPRING + schedule);
+        }
+        LOG.warn(
+                "The job '{}' has other due times than '{}' has in Spring's @Scheduled, {} (cure: inlay.jobs.spring-cron=true for Spring's meaning, or false to keep this one)",
+                name,
+                schedule,
+                difference == CronDifference.DAYS
+                        ? "where a day must match both day fields, and steps in the week begin on Monday"
+                        : "on the days when the clocks are changed");
         return schedule;
     }
 

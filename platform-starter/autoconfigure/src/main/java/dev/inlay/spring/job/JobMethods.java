@@ -5,12 +5,14 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
+import dev.inlay.job.JobOptions;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.MethodKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +29,7 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
     private final StringValueResolver texts;
     private final StringValueResolver expressions;
     private final List<AnnotatedJob> unregistered = new ArrayList<>();
-    private Map<String, String> schedules = Map.of();
+    private Map<String, JobOptions> declared = Map.of();
     private @Nullable ListableBeanFactory beans;
 
     /** @param texts replaces placeholders */
@@ -83,7 +85,7 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
     public void register(InlayRuntime runtime) {
         if (!unregistered.isEmpty()) {
             configure(runtime);
-            schedules = new JobRegistration(Objects.requireNonNull(beans), expressions, runtime)
+            declared = new JobRegistration(Objects.requireNonNull(beans), expressions, runtime)
                     .register(unregistered, texts);
             unregistered.clear();
         }
@@ -102,6 +104,17 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
 
     /** The declared schedules, by the names of their jobs. */
     public Map<String, String> schedules() {
+        Map<String, String> schedules = new HashMap<>();
+        declared.forEach((name, job) -> {
+            if (job.schedule() != null) {
+                schedules.put(name, job.schedule());
+            }
+        });
         return Map.copyOf(schedules);
+    }
+
+    /** The declared jobs by their names, including those that run once. */
+    public Map<String, JobOptions> declared() {
+        return Map.copyOf(declared);
     }
 }

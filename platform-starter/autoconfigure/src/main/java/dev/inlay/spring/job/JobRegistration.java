@@ -1,17 +1,22 @@
 package dev.inlay.spring.job;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.block.BlockContext;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
 import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.call.Invokers;
+import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.Values;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +24,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -28,25 +36,34 @@ import org.springframework.util.function.SingletonSupplier;
 /** Turns the annotated methods into the job methods of the runtime. Only for the thread that starts the application. */
 final class JobRegistration {
 
+    private static final Logger LOG = LoggerFactory.getLogger(JobRegistration.class);
+
     /** Leaves room for the prefix and the key in the name of a task. */
     private static final int MAX_DURABLE_NAME = 200;
 
     private final ListableBeanFactory beans;
     private final StringValueResolver expressions;
     private final JobRegistry registry;
+    private final JobClient client;
+    private final TimeSource time;
+    private final @Nullable Boolean springCron;
     private final MethodSelection selection;
     private final JsonCodec json;
     private final Supplier<JsonCodec> checkedJson;
     private final Map<String, AnnotatedJob> owners = new HashMap<>();
     private final List<ProxyRecorder.Target> targets = new ArrayList<>();
-    private final Map<String, String> schedules = new HashMap<>();
+    private final Map<String, JobOptions> schedules = new HashMap<>();
 
     JobRegistration(ListableBeanFactory beans, StringValueResolver expressions, InlayRuntime runtime) {
         InlayProperties.Jobs settings = beans.getBean(InlayProperties.class).jobs();
-        JsonCodec codec = runtime.client(LazyWorkflows.class).context().json();
+        BlockContext context = runtime.client(LazyWorkflows.class).context();
+        JsonCodec codec = context.json();
         this.beans = beans;
         this.expressions = expressions;
         this.registry = runtime.client(JobRegistry.class);
+        this.client = runtime.client(JobClient.class);
+        this.time = context.time();
+        this.springCron = settings.springCron();
         this.selection = new MethodSelection(settings.include(), settings.exclude());
         this.json = codec;
         this.checkedJson = SingletonSupplier.of(() -> Values.strict(codec));
@@ -56,7 +73,7 @@ final class JobRegistration {
      * @param texts replaces placeholders in names
      * @return the schedules that the methods declare
      */
-    Map<String, String> register(List<AnnotatedJob> methods, StringValueResolver texts) {
+    Map<String, JobOptions> register(List<AnnotatedJob> methods, StringValueResolver texts) {
         for (AnnotatedJob method : methods) {
             try {
                 String name = MethodNames.of(method, methods, texts);
@@ -67,7 +84,15 @@ final class JobRegistration {
                 throw method.invalid("cannot be scheduled: " + ErrorMessages.of(e));
             }
         }
-        registry.setRecorder(new ProxyRecorder(targets));
+        if (!targets.isEmpty()) {
+            ProxyRecorder recorder = new ProxyRecorder(targets);
+            targets.stream()
+                    .filter(target -> target.definition().jobs().isEmpty())
+                    .forEach(target -> recorder.prepare(target.job().beanClass()));
+            registry.setRecorder(recorder);
+        }
+        beans.getBeanProvider(MeterRegistry.class)
+                .ifUnique(meters -> JobMeters.bind(registry, new MethodStatuses(client, time), meters));
         selection.warnOfUnused(registry.methodNames());
         return schedules;
     }
@@ -89,6 +114,11 @@ final class JobRegistration {
         if (AnnotatedElementUtils.hasAnnotation(method.method().method(), Durable.class)) {
             throw method.invalid("also has @Durable (expected: only one of them)");
         }
+        if (!method.scheduled().isEmpty()) {
+            LOG.warn(
+                    "The method {} has @Scheduled beside @Job, so Spring also runs it on every instance (cure: replace @Job with @Durable)",
+                    method.method());
+        }
         JobMethod handler = JobMethod.of(method.method());
         JobPolicy policy = DeclaredPolicy.of(job, 0, expressions);
         if (!method.isHandler()) {
@@ -102,7 +132,7 @@ final class JobRegistration {
             MethodNames.check(name);
             String schedule = DeclaredSchedule.of(job, expressions);
             if (schedule != null) {
-                schedules.put(name, schedule);
+                declare(name, JobOptions.cron(DeclaredSchedule.withMeaning(name, schedule, springCron)), policy);
             }
         }
         String stored = MethodNames.storable(name);
@@ -114,6 +144,10 @@ final class JobRegistration {
                 policy,
                 Invokers.of(method.method(), false),
                 (due, data) -> handler.arguments(due, data, json));
+    }
+
+    private void declare(String name, JobOptions options, JobPolicy policy) {
+        schedules.put(name, policy.attempts() == 0 ? options : options.withFailurePolicy(policy.fallback()));
     }
 
     private JobDefinition ofDurable(String name, AnnotatedJob method) {
@@ -129,11 +163,15 @@ final class JobRegistration {
         JobPolicy policy =
                 DeclaredPolicy.of(method.annotation(), isScheduled ? 1 : JobPolicy.DEFAULT_ATTEMPTS, expressions);
         TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
+        ScheduledMethod scheduled =
+                isScheduled ? ScheduledMethod.of(name, method, beans, expressions, client) : ScheduledMethod.NONE;
+        scheduled.jobs().stream().skip(1).forEach(job -> reserve(job, method));
+        scheduled.schedules().forEach((job, options) -> declare(job, options, policy));
         JobDefinition definition = new JobDefinition(
                 name,
-                List.of(),
+                scheduled.jobs(),
                 true,
-                selection.has(name) ? Duration.ZERO : null,
+                selection.has(name) ? scheduled.runsAfter() : null,
                 policy,
                 Invokers.of(method.method(), true),
                 (due, data) -> arguments.read(data));

@@ -10,8 +10,11 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.support.AopUtils;
 import reactor.core.publisher.Mono;
 
@@ -26,14 +29,37 @@ final class ProxyRecorder implements TaskRecorder {
 
     private final List<Target> targets;
     private final Map<Class<?>, Object> proxies = new ConcurrentHashMap<>();
+    private final Set<List<Class<?>>> checked = ConcurrentHashMap.newKeySet();
 
     ProxyRecorder(List<Target> targets) {
         this.targets = List.copyOf(targets);
     }
 
     @Override
+    public void check(Class<?> type, Class<?> function) {
+        List<Class<?>> pair = List.of(type, function);
+        if (!checked.contains(pair)) {
+            TaskCallCheck.check(type, function);
+            checked.add(pair);
+        }
+    }
+
+    /** Creates the proxy, which loads classes, before an event loop would. */
+    void prepare(Class<?> type) {
+        if (!Modifier.isFinal(type.getModifiers()) && !type.isSealed()) {
+            try {
+                proxies.computeIfAbsent(type, this::createProxy);
+            } catch (AopConfigException e) {
+                LoggerFactory.getLogger(ProxyRecorder.class)
+                        .debug("Tasks can name {} only by an interface", type.getName(), e);
+            }
+        }
+    }
+
+    @Override
     public <T> Recorded record(Class<T> type, TaskCall<T> call) {
         T proxy = type.cast(proxies.computeIfAbsent(type, this::createProxy));
+        check(type, call.getClass());
         List<Recorded> outer = CALLS.get();
         List<Recorded> calls = new ArrayList<>(1);
         CALLS.set(calls);
@@ -66,15 +92,6 @@ final class ProxyRecorder implements TaskRecorder {
             throw new IllegalArgumentException(
                     type.getSimpleName()
                             + " is final or sealed, so no proxy can record its calls (cure: remove that modifier, or name an interface of the bean; in Kotlin, use the compiler plugin kotlin-spring)");
-        }
-        for (Target target : candidates) {
-            Method method = target.job().method().method();
-            if (method.getDeclaringClass().isAssignableFrom(type) && !canOverride(type, method)) {
-                throw new IllegalArgumentException(
-                        "a proxy of " + type.getSimpleName() + " would run "
-                                + target.job().method()
-                                + " instead of recording its call (cure: make that method public, and neither final nor static)");
-            }
         }
         Map<Method, Target> found = new ConcurrentHashMap<>();
         return new ClassProxies(type.getClassLoader()).create(type, (proxy, method, arguments) -> {

@@ -48,8 +48,8 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
 
     private void apply(DeclaredJobs jobs) {
         started = jobs;
-        Mono<Void> applied = jobs.start(methods.schedules());
-        if (methods.schedules().isEmpty()) {
+        Mono<Void> applied = jobs.declare(methods.declared());
+        if (methods.declared().isEmpty()) {
             return;
         }
         try {
@@ -57,7 +57,8 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
                     .block();
         } catch (JobSchedulerException e) {
             throw new IllegalStateException(
-                    "@Job declares schedules for " + methods.schedules().keySet()
+                    "@Job or @Scheduled declares schedules for "
+                            + methods.declared().keySet()
                             + ", but there is no scheduler (cure: set inlay.actors.scheduler-address)",
                     e);
         }

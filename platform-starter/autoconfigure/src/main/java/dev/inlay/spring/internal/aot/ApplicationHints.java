@@ -2,8 +2,10 @@ package dev.inlay.spring.internal.aot;
 
 import dev.inlay.actor.ActorState;
 import dev.inlay.binding.Binding;
+import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.pubsub.Topic;
+import dev.inlay.spring.internal.workflow.ClassProxies;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
@@ -75,14 +78,31 @@ final class ApplicationHints {
     void addBean(Class<?> type) {
         try {
             ReflectionUtils.doWithMethods(type, method -> addMethod(method, type), ApplicationHints::isCalledByInlay);
-        } catch (IllegalStateException | LinkageError e) {
+            Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+                    .filter(method -> AnnotatedElementUtils.hasAnnotation(method, Durable.class))
+                    .findAny()
+                    .ifPresent(method -> addTaskProxies(ClassUtils.getUserClass(type)));
+        } catch (IllegalStateException | AopConfigException | LinkageError e) {
             // Libraries have methods for optional dependencies. The start decides whether that is an error.
             LOG.debug("The methods of {} cannot be read", type.getName(), e);
         }
     }
 
+    /** A task names the class of a bean or one of its interfaces. */
+    private void addTaskProxies(Class<?> type) {
+        hints.reflection().registerType(Runnable.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+        ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+                .filter(implemented -> !implemented.isSealed())
+                .forEach(implemented ->
+                        hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(implemented)));
+        if (!Modifier.isFinal(type.getModifiers()) && !type.isSealed()) {
+            // Spring keeps the proxy classes that are generated while it processes the application.
+            new ClassProxies(type.getClassLoader()).create(type, (proxy, method, arguments) -> null);
+        }
+    }
+
     private static boolean isCalledByInlay(Method method) {
-        return Stream.of(Topic.class, Job.class, Binding.class)
+        return Stream.of(Topic.class, Job.class, Durable.class, Binding.class)
                 .anyMatch(annotation -> AnnotatedElementUtils.hasAnnotation(method, annotation));
     }
 

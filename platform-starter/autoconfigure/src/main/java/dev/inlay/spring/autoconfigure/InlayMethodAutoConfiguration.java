@@ -6,6 +6,7 @@ import dev.inlay.app.AppChannel;
 import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.spring.internal.binding.BindingMethods;
 import dev.inlay.spring.internal.binding.ControllerRoutes;
+import dev.inlay.spring.internal.job.DurableSchedulingInstaller;
 import dev.inlay.spring.job.JobMethods;
 import dev.inlay.spring.lifecycle.DeclaredJobsLifecycle;
 import dev.inlay.spring.method.BeanMethodRegistrar;
@@ -42,6 +43,11 @@ public class InlayMethodAutoConfiguration {
     DeclaredJobsLifecycle inlayDeclaredJobsLifecycle(
             ObjectProvider<InlayRuntime> runtime, JobMethods jobs, ApplicationContext context) {
         return new DeclaredJobsLifecycle(runtime, jobs, context);
+    }
+
+    @Bean
+    static DurableSchedulingInstaller inlayDurableSchedulingInstaller() {
+        return new DurableSchedulingInstaller();
     }
 
     @Bean

@@ -8,6 +8,7 @@ import dev.inlay.actor.ActorState
 import dev.inlay.actor.OnActivate
 import dev.inlay.actor.Reminder
 import dev.inlay.actor.Schedule
+import dev.inlay.job.Durable
 import dev.inlay.job.Job
 import dev.inlay.job.JobClient
 import dev.inlay.job.JobOptions
@@ -71,6 +72,13 @@ class Journal {
     suspend fun invoice(item: Item) {
         delay(1)
         entry("job").complete(item)
+    }
+
+    @Durable
+    suspend fun archive(items: List<Item>): Int {
+        delay(1)
+        entry("task").complete(items)
+        return items.size
     }
 
     @Job("report")
@@ -265,6 +273,13 @@ class KotlinApplicationTests(@Autowired private val beans: ApplicationContext) {
 
         assertEntry("job", tea)
         assertEntry("job without data", true)
+    }
+
+    @Test
+    fun `tasks can suspend`() {
+        beans.getBean(JobClient::class.java).blocking().enqueue(Journal::class.java) { runBlocking { it.archive(listOf(tea)) } }
+
+        assertEntry("task", listOf(tea))
     }
 
     @Test

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.test.jobs;
+
+import org.jspecify.annotations.NullMarked;

@@ -9,6 +9,7 @@ import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.run.ActiveRun;
+import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.MethodRunner;
 import dev.inlay.job.internal.trigger.Attempt;
@@ -125,7 +126,8 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
         }
         AppChannel routed =
                 application.reportsRoutes() ? request -> invokeRoute(application, request, job) : application;
-        return JobCallbacks.deliver(routed, context.app().appId(), job, trace)
+        DueJob plain = new DueJob(job.key(), DataTypes.withoutContext(job.data()), job.isRetry());
+        return JobCallbacks.deliver(routed, context.app().appId(), plain, trace)
                 .onErrorMap(Unreachable::ofTrigger)
                 .flatMap(status ->
                         status >= 200 && status < 300 ? Mono.just(true) : Mono.error(new RejectedJobException(status)));

@@ -9,7 +9,7 @@ import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.testkit.internal.job.SchedulerContract;
+import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.process.FreePorts;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import reactor.netty.resources.LoopResources;
 /** The scheduler of the control plane with a file, through the client of the runtime. */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init")
-class ControlPlaneSchedulerContractTests extends SchedulerContract {
+class ControlPlaneSchedulerContractTests extends JobMethodContract {
 
     private static final LoopResources LOOPS = LoopResources.create("contract", 1, 2, true);
 

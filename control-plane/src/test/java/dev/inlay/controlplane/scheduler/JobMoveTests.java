@@ -195,7 +195,7 @@ class JobMoveTests {
     }
 
     private long inFile() throws SQLException {
-        return query("select count(*) from inlay_jobs");
+        return query("select count(*) from inlay_jobs where queue <> 'document'");
     }
 
     /** Has five triggers, of which the first is due at once. */

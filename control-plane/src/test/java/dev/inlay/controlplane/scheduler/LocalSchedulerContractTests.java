@@ -16,7 +16,7 @@ import dev.inlay.state.StoreDelete;
 import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
-import dev.inlay.testkit.internal.job.SchedulerContract;
+import dev.inlay.testkit.internal.job.JobMethodContract;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +27,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The scheduler in the application's process. */
-class LocalSchedulerContractTests extends SchedulerContract {
+class LocalSchedulerContractTests extends JobMethodContract {
 
     private final MapStore store = new MapStore();
 

@@ -2,6 +2,7 @@ package dev.inlay.controlplane.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.protocol.internal.scheduler.Job;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,10 @@ class SchedulerSimulationTests {
     private static final int REPLICAS = 3;
     private static final int APPS = 3;
     private static final int JOBS = 40;
+    private static final MethodOffer[] METHODS = {
+        new MethodOffer("limited", List.of("job-1*"), true, 4, 3),
+        new MethodOffer("free", List.of("job-2*"), false, 3, 0)
+    };
 
     private static Job every(String period) {
         return Job.newBuilder().setSchedule("@every " + period).build();
@@ -162,7 +167,7 @@ class SchedulerSimulationTests {
         }
         // One replica has all applications; the others must leave their jobs to it.
         for (int app = 0; app < APPS; app++) {
-            replicas.get(0).connect("app-" + app);
+            replicas.get(0).connect("app-" + app, METHODS);
         }
         cluster.run(Duration.ofMinutes(2));
         assertThat(cluster.late()).as("lost, seed %d", seed).isEmpty();
@@ -189,7 +194,7 @@ class SchedulerSimulationTests {
             case 2 -> replica.pause(Duration.ofSeconds(random.nextInt(9)));
             case 3 -> replica.pause(Duration.ZERO);
             case 4 -> replica.loseReply();
-            case 5, 6, 7, 8 -> apps.add(replica.connect(app));
+            case 5, 6, 7, 8 -> apps.add(random.nextInt(4) == 0 ? replica.connect(app) : replica.connect(app, METHODS));
             case 9, 10 -> {
                 apps.removeIf(SimulatedCluster.App::isClosed);
                 if (!apps.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.inlay.controlplane.scheduler.store.InMemoryJobs;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.delivery.Delivery;
+import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.delivery.Outlet;
 import dev.inlay.job.internal.delivery.Subscription;
 import dev.inlay.job.internal.delivery.TriggerListener;
@@ -58,6 +59,8 @@ final class SimulatedCluster {
     private final Set<String> returned = new HashSet<>();
     private final Set<String> recorded = new HashSet<>();
     private final Map<String, Integer> deliveries = new HashMap<>();
+    private final List<App> apps = new ArrayList<>();
+    private int mostRunning;
     private double successRate = 0.8;
 
     SimulatedCluster(long seed) {
@@ -86,6 +89,11 @@ final class SimulatedCluster {
             violations.add(time.now() + " delivered after its result was recorded: " + attempt(trigger));
         }
         deliveries.merge(dueTime(trigger), 1, Integer::sum);
+    }
+
+    /** The most triggers that ran at the same time. */
+    int mostRunning() {
+        return mostRunning;
     }
 
     List<String> violations() {
@@ -206,8 +214,10 @@ final class SimulatedCluster {
             store.delete(JobKeys.key(name, TestJobs.ofApp(appId))).subscribe();
         }
 
-        App connect(String appId) {
-            return new App(this, appId);
+        App connect(String appId, MethodOffer... methods) {
+            App app = new App(this, appId, List.of(methods));
+            apps.add(app);
+            return app;
         }
     }
 
@@ -218,11 +228,15 @@ final class SimulatedCluster {
         private final TriggerLoop.Connection connection;
         private boolean isClosed;
         private boolean declines;
+        private int running;
+        private int received;
 
-        private App(Replica replica, String appId) {
+        private App(Replica replica, String appId, List<MethodOffer> methods) {
             this.replica = replica;
             this.connection = replica.triggers.connect(
-                    new Subscription(Set.of(JobKeys.appTarget("default", appId)), List.of()), this);
+                    new Subscription(Set.of(JobKeys.appTarget("default", appId)), List.of())
+                            .withMethods(JobKeys.appTarget("default", appId), methods),
+                    this);
         }
 
         @Override
@@ -241,9 +255,18 @@ final class SimulatedCluster {
                 return;
             }
             delivered(delivery.trigger());
+            running++;
+            received++;
+            mostRunning = Math.max(
+                    mostRunning,
+                    apps.stream()
+                            .filter(app -> !app.isClosed())
+                            .mapToInt(app -> app.running)
+                            .sum());
             boolean succeeds = random.nextDouble() < successRate;
             clock.schedule(
                     () -> {
+                        running--;
                         if (!isClosed && !replica.isDown) {
                             returned.add(attempt(delivery.trigger()));
                             connection.finish(delivery.id(), succeeds ? Outcome.SUCCEEDED : Outcome.failed("no"));
@@ -261,6 +284,10 @@ final class SimulatedCluster {
         /** Acts as an instance of a cluster that has no handlers. */
         void decline() {
             declines = true;
+        }
+
+        int received() {
+            return received;
         }
 
         void disconnect() {

@@ -16,6 +16,7 @@ import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
+import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.protocol.internal.api.CommonProtos.JobFailurePolicy;
 import dev.inlay.scheduler.FailurePolicy;
 import dev.inlay.scheduler.Job;
@@ -126,9 +127,10 @@ final class JobDocuments {
         writeText(json, "dueTime", job.dueTime());
         writeText(json, "ttl", job.ttl());
         writeText(json, "nextTime", nextTime == null ? null : nextTime.toString());
-        if (job.data().isPresent()) {
+        JobData data = DataTypes.withoutContext(job.data());
+        if (data.isPresent()) {
             json.writeFieldName("data");
-            writeData(json, job.data());
+            writeData(json, data);
         }
         if (job.failurePolicy() != null) {
             json.writeFieldName("failurePolicy");

@@ -1,5 +1,6 @@
 package dev.inlay.job.local;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.scheduler.FailurePolicy;
@@ -36,7 +37,8 @@ record JobDocument(
         Instant created,
         Instant due,
         int triggered,
-        int attempts) {
+        int attempts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant retryAt) {
 
     /** Of jobs and of their index. Documents of version 1 do not name it. */
     static final int VERSION = 1;
@@ -65,7 +67,8 @@ record JobDocument(
                 stored.created(),
                 stored.due(),
                 stored.triggered(),
-                stored.attempts());
+                stored.attempts(),
+                stored.retryAt());
     }
 
     /**
@@ -88,7 +91,7 @@ record JobDocument(
         if (Stream.<@Nullable Object>of(name, dataType, data, created, due).anyMatch(Objects::isNull)) {
             throw new IllegalArgumentException("a field is missing (expected: name, dataType, data, created and due)");
         }
-        return new StoredJob(job(), created, due, triggered, attempts);
+        return new StoredJob(job(), created, due, triggered, attempts, retryAt);
     }
 
     private Job job() {

@@ -4,6 +4,7 @@ import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.scheduler.Job;
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * The next trigger of a job.
@@ -16,13 +17,19 @@ record JobProgress(StoredJob job, Instant at) {
     static JobProgress of(Job job, NextAttempt next) {
         Progress progress = next.progress();
         return new JobProgress(
-                new StoredJob(job, progress.created(), progress.due(), progress.triggered(), progress.failures()),
+                new StoredJob(
+                        job,
+                        progress.created(),
+                        progress.due(),
+                        progress.triggered(),
+                        progress.failures(),
+                        progress.failures() > 0 ? next.at() : null),
                 next.at());
     }
 
-    /** The next trigger of a job that was stored before. A retry is due at once. */
+    /** The next trigger of a job that was stored before. */
     static JobProgress restored(StoredJob job) {
-        return new JobProgress(job, job.due());
+        return new JobProgress(job, Objects.requireNonNullElse(job.retryAt(), job.due()));
     }
 
     Progress progress() {

@@ -2,6 +2,7 @@ package dev.inlay.job.local;
 
 import dev.inlay.scheduler.Job;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A job and its progress.
@@ -10,5 +11,17 @@ import java.time.Instant;
  * @param due its next due time
  * @param triggered how often it has been triggered
  * @param attempts how often the trigger for the due time has failed
+ * @param retryAt the end of the back-off after the last failure; null if there is none
  */
-record StoredJob(Job job, Instant created, Instant due, int triggered, int attempts) {}
+record StoredJob(
+        Job job,
+        Instant created,
+        Instant due,
+        int triggered,
+        int attempts,
+        @Nullable Instant retryAt) {
+
+    StoredJob(Job job, Instant created, Instant due, int triggered, int attempts) {
+        this(job, created, due, triggered, attempts, null);
+    }
+}

@@ -19,7 +19,7 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.FailedTriggerRules;
-import dev.inlay.testkit.internal.job.SchedulerContract;
+import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.postgres.PgBouncer;
 import dev.inlay.time.TimeSource;
@@ -105,7 +105,7 @@ class PostgresClusterJobStoreTests {
     }
 
     @Nested
-    class Scheduling extends SchedulerContract {
+    class Scheduling extends JobMethodContract {
 
         private final JobStore jobs = shared.jobs("default", newName());
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,23 @@ class RollingUpgradeTests {
                         .as("the results of %s, with no call lost or doubled", counter)
                         .isEqualTo(
                                 IntStream.rangeClosed(1, counts.size()).boxed().toList()));
+
+        rollBackWithABacklog(release, store);
+    }
+
+    /** The jobs wait in the queue of their method, which the release does not know. */
+    private void rollBackWithABacklog(Repository release, String... store) throws IOException {
+        started.clear();
+        start(
+                Repository.current(),
+                Stream.concat(Stream.of(store), Stream.of("--inlay.jobs.exclude=*"))
+                        .toArray(String[]::new));
+        stopInstances();
+        List<String> waiting = printed("ordered");
+        assertThat(printed("triggered")).isEmpty();
+
+        start(release, store);
+        started.get(1).awaitReady(() -> Set.copyOf(printed("triggered")).containsAll(waiting));
     }
 
     /** Returns when the instance has called each actor twice. */

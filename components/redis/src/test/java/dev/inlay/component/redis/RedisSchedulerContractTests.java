@@ -9,7 +9,7 @@ import dev.inlay.job.internal.cluster.ClusterJobScheduler;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobScheduler;
-import dev.inlay.testkit.internal.job.SchedulerContract;
+import dev.inlay.testkit.internal.job.JobMethodContract;
 import dev.inlay.testkit.internal.job.TestJobs;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 /** The scheduler of a cluster on a real redis-server. */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init")
-class RedisSchedulerContractTests extends SchedulerContract {
+class RedisSchedulerContractTests extends JobMethodContract {
 
     private static TestRedis redis;
     private static TestClusterStores stores;

@@ -2,6 +2,8 @@ package dev.inlay.job.internal.control;
 
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.trigger.Trigger;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -9,13 +11,21 @@ import reactor.core.publisher.Mono;
 /** Starts and stops the runs of one job. */
 final class JobCommands {
 
+    /** Long enough for an instance that was cut off for a while. */
+    private static final Duration STOP_OF_RUN = Duration.ofMinutes(5);
+
+    /** Short, because a whole backlog may be cancelled, and each report reads all stops. */
+    private static final Duration STOP_OF_WAITING = Duration.ofSeconds(3);
+
     private JobCommands() {}
 
     /** Returns false if there is no such job. One that is due or running is left as it is. */
     static Mono<Boolean> runNow(ApplicationStore store, String name) {
         return store.find(name)
-                .flatMap(job -> store.jobs()
-                        .reschedule(job.trigger(), store.time().now().truncatedTo(ChronoUnit.MICROS)))
+                .flatMap(job -> {
+                    Instant now = store.time().now().truncatedTo(ChronoUnit.MICROS);
+                    return job.at().isAfter(now) ? store.jobs().reschedule(job.trigger(), now) : Mono.just(false);
+                })
                 .doOnNext(done -> store.wake().run())
                 .hasElement();
     }
@@ -23,14 +33,18 @@ final class JobCommands {
     /** Returns false if there was nothing to cancel. */
     static Mono<Boolean> cancel(ApplicationStore store, String name) {
         // A run goes on when its job is deleted or replaced, so it may be known from its instance only.
-        Flux<Boolean> running = RunningJobs.triggersOf(store, name).concatMap(id -> RunningJobs.stop(store, id));
+        Flux<Boolean> running =
+                RunningJobs.triggersOf(store, name).concatMap(id -> RunningJobs.stop(store, id, STOP_OF_RUN));
         return Flux.concat(store.find(name).flatMap(job -> cancelStored(store, job)), running)
                 .reduce(false, Boolean::logicalOr);
     }
 
     private static Mono<Boolean> cancelStored(ApplicationStore store, QueuedJob job) {
         Trigger trigger = job.trigger();
-        Mono<Boolean> stop = RunningJobs.stop(store, trigger.attempt().triggerId());
+        Mono<Boolean> stop = RunningJobs.stop(
+                store,
+                trigger.attempt().triggerId(),
+                job.place() == QueuedJob.Place.CLAIMED ? STOP_OF_RUN : STOP_OF_WAITING);
         if (trigger.isRepeating()) {
             return job.place() == QueuedJob.Place.CLAIMED ? stop : Mono.just(false);
         }

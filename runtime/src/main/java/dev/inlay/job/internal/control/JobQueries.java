@@ -49,7 +49,11 @@ final class JobQueries {
         String method = query.method();
         return Mono.zip(
                         PausedNames.has(store, method),
-                        store.jobs().countParked(JobKeys.methodTarget(store.target(), method)),
+                        Flux.just(
+                                        JobKeys.methodTarget(store.target(), method),
+                                        JobKeys.jobMethodTarget(store.target(), method))
+                                .concatMap(store.jobs()::countParked)
+                                .reduce(0L, Long::sum),
                         RunningJobs.alive(store)
                                 .map(RunningJobs.Reported::active)
                                 .collectList(),

@@ -3,6 +3,8 @@ package dev.inlay.job.internal.control;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueuedJob;
+import java.time.Instant;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -28,13 +30,20 @@ final class PausedNames {
     /** Returns false if the name was not paused. */
     static Mono<Boolean> resume(ApplicationStore store, String name) {
         Mono<?> undoDeferral = store.find(name)
+                .filter(job -> isDeferred(job, store.time().now()))
                 .flatMap(job -> store.jobs()
                         .reschedule(job.trigger(), job.trigger().progress().due()))
                 .doOnNext(done -> store.wake().run());
         return has(store, name).delayUntil(wasPaused -> store.documents()
                 .delete(KeyRange.only(store.key(Documents.PAUSED, name)))
                 .then(announce(store))
-                .then(wasPaused ? undoDeferral.then() : Mono.empty()));
+                .then(undoDeferral));
+    }
+
+    /** A longer back-off goes on. */
+    private static boolean isDeferred(QueuedJob job, Instant now) {
+        return job.at().isAfter(job.trigger().progress().due())
+                && (job.at().equals(TriggerRule.NEVER) || !job.at().isAfter(now.plus(QueuedJob.PAUSE_RECHECK)));
     }
 
     /** Also after a call that changed nothing, which may repeat one that has failed before this step. */

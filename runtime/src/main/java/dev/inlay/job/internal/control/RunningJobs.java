@@ -18,9 +18,6 @@ final class RunningJobs {
     /** After this silence, an instance is taken to have crashed. */
     private static final Duration TIMEOUT = RunReport.RENEWAL_INTERVAL.multipliedBy(3);
 
-    /** Long enough for an instance that was cut off for a while. */
-    private static final Duration STOP_EXPIRY = Duration.ofMinutes(5);
-
     private static final int INSTANCES_PER_READ = 8;
     private static final int STOPS_PER_READ = 1000;
 
@@ -71,8 +68,8 @@ final class RunningJobs {
     }
 
     /** Its instance learns of it with its next report. */
-    static Mono<Boolean> stop(ApplicationStore store, String triggerId) {
-        Instant expiry = store.time().now().plus(STOP_EXPIRY);
+    static Mono<Boolean> stop(ApplicationStore store, String triggerId, Duration validity) {
+        Instant expiry = store.time().now().plus(validity);
         return store.documents().write(stopKey(store, expiry) + triggerId, null, triggerId, expiry);
     }
 

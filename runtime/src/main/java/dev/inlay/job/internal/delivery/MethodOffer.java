@@ -7,10 +7,11 @@ import java.util.Objects;
  * What an instance tells its scheduler about one of its job methods.
  *
  * @param jobs the names of its jobs, apart from tasks. A {@code *} at the end stands for any text
+ * @param isDurable whether it has {@code @Durable} instead of {@code @Job}
  * @param capacity how many the instance runs at a time; 0 if it leaves them to other instances
  * @param concurrency the limit for all instances together; 0 for none
  */
-public record MethodOffer(String name, List<String> jobs, int capacity, int concurrency) {
+public record MethodOffer(String name, List<String> jobs, boolean isDurable, int capacity, int concurrency) {
 
     public MethodOffer {
         Objects.requireNonNull(name);

@@ -7,10 +7,10 @@ import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,9 +23,6 @@ import reactor.core.publisher.Mono;
 final class Pauses {
 
     private static final int PAGE = 1000;
-
-    /** A resumption makes the job due again. This covers a replica that has deferred it at the same moment. */
-    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(1);
 
     private final JobStore store;
     private final Runnable changed;
@@ -62,7 +59,7 @@ final class Pauses {
 
     /** When a paused job is claimed again, unless it is resumed before. */
     Instant recheckTime(Instant now) {
-        return store.isLocal() ? TriggerRule.NEVER : now.plus(RECHECK_INTERVAL);
+        return store.isLocal() ? TriggerRule.NEVER : now.plus(QueuedJob.PAUSE_RECHECK);
     }
 
     Mono<Void> reload() {

@@ -37,8 +37,11 @@ final class Permits {
 
     private static final class Share {
         private int held;
+        private int asked;
         private boolean isWriting;
-        private boolean wasRefused;
+
+        /** Whether the document was read since the last renewal. */
+        private boolean isChecked;
     }
 
     Permits(JobStore store, LoopThread thread) {
@@ -46,7 +49,7 @@ final class Permits {
         this.thread = thread;
     }
 
-    /** After each renewal. Permits that were refused are then asked for again. */
+    /** After each renewal. All permits are then asked for again: some may be free by now, or lost in a failover, or past a lower limit. */
     void registered(long own, Set<Long> all) {
         if (own != self) {
             self = own;
@@ -55,7 +58,7 @@ final class Permits {
         missing.keySet().removeAll(all);
         missing.replaceAll((run, renewals) -> renewals + 1);
         missing.values().removeIf(renewals -> renewals > RENEWALS_UNTIL_FORGOTTEN);
-        shares.values().forEach(share -> share.wasRefused = false);
+        shares.values().forEach(share -> share.isChecked = false);
     }
 
     /** The registration has ended. */
@@ -82,15 +85,14 @@ final class Permits {
         Share share = shares.computeIfAbsent(target, absent -> new Share());
         if (store.isLocal()) {
             share.held = wanted;
-        } else if (self != 0
-                && !share.isWriting
-                && (wanted < share.held || (wanted > share.held && !share.wasRefused))) {
+        } else if (self != 0 && !share.isWriting && (wanted < share.held || !share.isChecked || wanted > share.asked)) {
             share.held = Math.min(share.held, wanted);
             share.isWriting = true;
-            thread.read(write(Documents.PERMITS + target, self, share.held, wanted, limit), granted -> {
+            share.asked = wanted;
+            thread.read(write(Documents.PERMITS + target, self, wanted, limit), granted -> {
                 share.isWriting = false;
                 share.held = granted;
-                share.wasRefused = granted < wanted;
+                share.isChecked = true;
                 changed.run();
             });
         }
@@ -100,7 +102,7 @@ final class Permits {
     }
 
     /** Stores an absolute number, so it can be repeated after a lost reply. */
-    private Mono<Integer> write(String key, long own, int kept, int wanted, int limit) {
+    private Mono<Integer> write(String key, long own, int wanted, int limit) {
         return Documents.untilWritten(
                 store.documents().get(key).defaultIfEmpty("").flatMap(stored -> {
                     Map<Long, Integer> next = new TreeMap<>(
@@ -112,7 +114,7 @@ final class Permits {
                     next.keySet().removeIf(run -> missing.computeIfAbsent(run, absent -> 0) >= RENEWALS_UNTIL_GONE);
                     int free = limit
                             - next.values().stream().mapToInt(Integer::intValue).sum();
-                    int granted = Math.max(kept, Math.min(wanted, free));
+                    int granted = Math.max(0, Math.min(wanted, free));
                     if (granted > 0) {
                         next.put(own, granted);
                     }

@@ -40,7 +40,9 @@ public record Subscription(Set<String> targets, List<Limit> limits, long instanc
         Set<String> accepted = new HashSet<>(targets);
         Map<String, MethodOffer> byTarget = new HashMap<>();
         for (MethodOffer offer : offers) {
-            String target = JobKeys.methodTarget(appTarget, offer.name());
+            String target = offer.isDurable()
+                    ? JobKeys.methodTarget(appTarget, offer.name())
+                    : JobKeys.jobMethodTarget(appTarget, offer.name());
             byTarget.put(target, offer);
             if (offer.capacity() > 0) {
                 accepted.add(target);

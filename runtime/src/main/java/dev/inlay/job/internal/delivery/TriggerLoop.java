@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.delivery;
 
 import com.google.protobuf.Any;
+import dev.inlay.internal.concurrent.RateLimit;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
@@ -127,7 +128,13 @@ public final class TriggerLoop {
 
     /** Starts to claim due jobs. The replica must have joined. */
     public void start() {
-        thread.read(pauses.reload().thenReturn(true), loaded -> {
+        RateLimit errors = new RateLimit(Duration.ofMinutes(1), time);
+        Mono<Void> load = pauses.reload().doOnError(error -> {
+            if (errors.tryAcquire()) {
+                LoopThread.LOG.error("No job is triggered until the paused ones can be read: {}", error.getMessage());
+            }
+        });
+        thread.read(load.thenReturn(true), loaded -> {
             if (!isStopping) {
                 lostClaims.start();
                 alarm.start();

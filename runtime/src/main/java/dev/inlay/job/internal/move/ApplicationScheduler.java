@@ -1,6 +1,8 @@
 package dev.inlay.job.internal.move;
 
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobHandler;
@@ -77,7 +79,16 @@ public final class ApplicationScheduler implements JobScheduler {
 
     @Override
     public <T> @Nullable T extension(Class<T> type) {
-        return delegate.extension(type);
+        T found = delegate.extension(type);
+        if (!(found instanceof JobControl control)) {
+            return found;
+        }
+        return type.cast(new JobControl() {
+            @Override
+            public <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
+                return afterMove().then(control.call(operation, request));
+            }
+        });
     }
 
     @Override

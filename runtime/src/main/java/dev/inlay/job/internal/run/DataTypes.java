@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.run;
 
 import dev.inlay.job.internal.store.Documents;
+import dev.inlay.scheduler.JobData;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,6 +15,11 @@ public final class DataTypes {
     /** The type of plain bytes if there is no context. */
     public static String withContext(Map<String, String> context) {
         return context.isEmpty() ? "" : WITH_CONTEXT + Documents.encode(context);
+    }
+
+    /** The data as the APIs and the routes of an application show them. */
+    public static JobData withoutContext(JobData data) {
+        return data.type().startsWith(WITH_CONTEXT) ? new JobData("", data.value()) : data;
     }
 
     static Map<String, String> contextOf(String type) {

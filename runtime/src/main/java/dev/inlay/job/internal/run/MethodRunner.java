@@ -3,11 +3,12 @@ package dev.inlay.job.internal.run;
 import dev.inlay.app.JobMessages;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.Invocation;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.internal.control.ControlCall;
-import dev.inlay.job.internal.control.StartRate;
 import dev.inlay.job.internal.control.TriggerRef;
 import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.scheduler.JobData;
@@ -33,10 +34,16 @@ public final class MethodRunner {
     /** No instance can crash and have its trigger delivered again much faster. */
     private static final Duration MIN_REDELIVERY = Duration.ofSeconds(1);
 
+    private static final Duration SHORT_INTERVAL = Duration.ofMillis(100);
+
     private final JobDefinition definition;
     private final JobRegistry registry;
     private final TimeSource time;
     private final @Nullable RateGate rate;
+
+    /** A scheduler that has lost its connection to this instance no longer counts the runs that go on here. */
+    private final @Nullable Limiter running;
+
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     MethodRunner(JobDefinition definition, JobRegistry registry, TimeSource time) {
@@ -44,7 +51,12 @@ public final class MethodRunner {
         this.definition = definition;
         this.registry = registry;
         this.time = time;
-        this.rate = interval == null ? null : new RateGate(new StartRate(definition.name(), interval), registry, time);
+        this.rate = interval == null ? null : new RateGate(definition.name(), interval, registry, time);
+        int concurrency = definition.policy().concurrency();
+        this.running = concurrency == 0
+                ? null
+                : new Limiter(
+                        "the runs of " + definition.name(), concurrency, QueueLimit.STANDARD, time.detachedScheduler());
     }
 
     public JobDefinition definition() {
@@ -59,6 +71,7 @@ public final class MethodRunner {
         return new MethodOffer(
                 definition.name(),
                 definition.jobs(),
+                definition.isDurable(),
                 capacity,
                 definition.policy().concurrency());
     }
@@ -82,7 +95,7 @@ public final class MethodRunner {
                 new TriggerRef(definition.name(), run.name(), trigger, run.job().isRetry()));
         Mono<Boolean> attempt =
                 call.onErrorMap(failure -> withRetry(run, failure)).thenReturn(true);
-        Function<Mono<Boolean>, Mono<Boolean>> admitted = mayStart -> admit(check.then(mayStart)
+        Function<Mono<Boolean>, Mono<Boolean>> admitted = mayStart -> admit(inOrder(check, mayStart)
                 .onErrorMap(JobSchedulerException.class, UndeliveredException::new)
                 .flatMap(may -> may ? attempt : Mono.empty()));
         return Mono.firstWithSignal(
@@ -90,7 +103,16 @@ public final class MethodRunner {
     }
 
     private <T> Mono<T> admit(Mono<T> work) {
-        return definition.invoker().admit(definition.policy().priority(), work);
+        Mono<T> admitted = definition.invoker().admit(definition.policy().priority(), work);
+        return running == null ? admitted : running.run(0, admitted);
+    }
+
+    /** A job that is gone must not use up a rare start. At a high rate, its check must not hold up the starts behind it. */
+    private Mono<Boolean> inOrder(Mono<Void> check, Mono<Boolean> mayStart) {
+        Duration interval = definition.policy().startInterval();
+        return interval != null && interval.compareTo(SHORT_INTERVAL) < 0
+                ? mayStart.delayUntil(may -> may ? check : Mono.empty())
+                : check.then(mayStart);
     }
 
     private Mono<Void> checkAfterWait(TriggerRef trigger) {
@@ -131,7 +153,7 @@ public final class MethodRunner {
     private void warnOfOtherScheduler() {
         if ((definition.policy().needsOwnScheduler() || definition.runsAfter() == null) && !hasWarned.getAndSet(true)) {
             LOG.warn(
-                    "The scheduler is Dapr's or that of an earlier release. For the job method '{}', it retries by the failure policy of each job, and ignores noRetryFor, concurrency, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
+                    "The scheduler is Dapr's or that of an earlier release. For the job method '{}', it retries by the failure policy of each job, applies concurrency to each instance, and ignores noRetryFor, rate, inlay.jobs.include and inlay.jobs.exclude (cure: Inlay's scheduler, of this release or a later one)",
                     definition.name());
         }
     }

@@ -4,6 +4,7 @@ import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.StartRate;
+import dev.inlay.message.RandomIds;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,18 +14,25 @@ import reactor.core.publisher.Mono;
 /** This instance's part of a {@link StartRate}. One job at a time asks for a start, and the others wait behind it. */
 final class RateGate {
 
-    private final StartRate rate;
+    /** After so many in a row, the instance asks for the next turn. */
+    private static final int MAX_REFUSALS = 3;
+
+    private final String id = RandomIds.uuid();
+    private final String method;
+    private final Duration interval;
     private final JobRegistry registry;
     private final TimeSource time;
     private final Limiter turns;
     private int granted;
+    private int refusals;
     private Instant nextGrant = Instant.MIN;
 
-    RateGate(StartRate rate, JobRegistry registry, TimeSource time) {
-        this.rate = rate;
+    RateGate(String method, Duration interval, JobRegistry registry, TimeSource time) {
+        this.method = method;
+        this.interval = interval;
         this.registry = registry;
         this.time = time;
-        this.turns = new Limiter("the starts of " + rate.method(), 1, QueueLimit.STANDARD, time.detachedScheduler());
+        this.turns = new Limiter("the starts of " + method, 1, QueueLimit.STANDARD, time.detachedScheduler());
     }
 
     /**
@@ -44,7 +52,7 @@ final class RateGate {
                     return turn.acquire()
                             .then(Mono.defer(this::awaitGrant)
                                     .then(Mono.defer(() -> attempt.apply(mayStart)))
-                                    .repeatWhenEmpty(refusals -> refusals));
+                                    .repeatWhenEmpty(again -> again));
                 },
                 Limiter.Permit::release);
     }
@@ -62,12 +70,14 @@ final class RateGate {
             granted--;
             return Mono.just(true);
         }
-        return registry.control(ControlCall.TAKE_STARTS, rate).map(grant -> accept(grant, now));
+        return registry.control(ControlCall.TAKE_STARTS, new StartRate(method, interval, id, refusals >= MAX_REFUSALS))
+                .map(grant -> accept(grant, now));
     }
 
     private synchronized boolean accept(StartRate.Grant grant, Instant asked) {
         granted = Math.max(0, grant.starts() - 1);
         nextGrant = asked.plus(grant.untilNext());
+        refusals = grant.starts() > 0 ? 0 : refusals + 1;
         return grant.starts() > 0;
     }
 

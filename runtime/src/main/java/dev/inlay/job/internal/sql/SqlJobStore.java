@@ -172,7 +172,9 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Long> countParked(String target) {
-        return reads.read(session -> claims.countParked(session, target));
+        // Not among the other reads, because a long count would delay the data of triggers.
+        return database.read(session -> claims.countParked(session, target))
+                .onErrorMap(error -> new StoreException(error, false));
     }
 
     @Override

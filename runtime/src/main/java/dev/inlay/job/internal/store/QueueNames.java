@@ -14,7 +14,8 @@ public final class QueueNames {
 
     /**
      * A release that knows no methods takes such a queue for that of a replica that has ended, and schedules its jobs again. So no job
-     * stays behind after a rollback. The names sort after those with a number.
+     * stays behind after a rollback. Tasks, which that release cannot run, wait under {@link #PARKED}. The names sort after
+     * those with a number.
      */
     public static final String PARKED_FOR_METHOD = CLAIMED + "method:";
 
@@ -22,7 +23,7 @@ public final class QueueNames {
 
     /** The queue of the triggers that are parked for a target. */
     public static String parked(String target) {
-        return (JobKeys.isMethodTarget(target) ? PARKED_FOR_METHOD : PARKED) + target;
+        return (JobKeys.isJobMethodTarget(target) ? PARKED_FOR_METHOD : PARKED) + target;
     }
 
     /** The inverse of {@link #parked}. */

@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.store;
 
 import dev.inlay.job.internal.trigger.Trigger;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -9,6 +10,9 @@ import java.time.Instant;
  * @param at the time of its next attempt
  */
 public record QueuedJob(Trigger trigger, Place place, Instant at) {
+
+    /** For how long a paused job is deferred in a shared store. A resumption ends that, but can miss a deferral at the same moment. */
+    public static final Duration PAUSE_RECHECK = Duration.ofMinutes(1);
 
     /** The kind of its queue. */
     public enum Place {

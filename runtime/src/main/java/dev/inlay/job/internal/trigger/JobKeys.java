@@ -125,9 +125,18 @@ public final class JobKeys {
         return target(APP, namespace, appId);
     }
 
-    /** The target of the jobs of one method. It is no part of their keys, because the methods of an application change. */
+    /** The target of the jobs of a {@code @Durable} method. It is no part of their keys, because the methods of an application change. */
     public static String methodTarget(String appTarget, String method) {
         return appTarget + METHOD + method;
+    }
+
+    /** The same for a {@code @Job} method, whose jobs every release can run. */
+    public static String jobMethodTarget(String appTarget, String method) {
+        return methodTarget(appTarget, method) + METHOD;
+    }
+
+    public static boolean isJobMethodTarget(String target) {
+        return target.endsWith(METHOD);
     }
 
     public static boolean isMethodTarget(String target) {
@@ -141,7 +150,7 @@ public final class JobKeys {
 
     /** The second argument of {@link #methodTarget}. */
     public static String methodOf(String methodTarget) {
-        return methodTarget.substring(appOf(methodTarget).length() + METHOD.length());
+        return methodTarget.substring(appOf(methodTarget).length()).replace(METHOD, "");
     }
 
     /** The target of the reminders of an actor type. */

@@ -6,9 +6,13 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Duration;
@@ -305,5 +309,47 @@ public abstract class JobStoreRules {
         List<Trigger> triggers = get(store.claimDue(NOW, count)).triggers();
         assertThat(triggers).hasSize(count);
         assertThat(get(store.load(triggers))).hasSize(count).containsOnly(Optional.of(DATA));
+    }
+
+    @Test
+    void theQueueOfAMethodOutlastsTheReplicaThatFilledIt() throws Exception {
+        Trigger task = app(TaskNames.of("mail", "1"), NOW);
+        String method = JobKeys.jobMethodTarget(task.target(), "mail");
+        get(store.create(task.withTarget(method), true, DATA, false));
+        stored("a", LATER);
+        stored("z", LATER);
+        run(store.leave());
+        JobStore other = connect();
+        get(other.join("scheduler-1", "host-1:50006"));
+
+        assertThat(claim(other, 10)).isEmpty();
+        assertThat(get(other.parkedTargets())).containsExactly(method);
+        assertThat(get(other.countParked(method))).isEqualTo(1);
+        assertThat(get(other.list(task.target()))).extracting(NamedJob::getName).containsExactly("a", "z");
+        assertThat(get(other.find(task.key())).place()).isEqualTo(QueuedJob.Place.PARKED);
+        assertThat(get(other.claimParked(method, 10))).extracting(Trigger::key).containsExactly(task.key());
+        assertThat(get(other.reschedule(task, LATER))).isFalse();
+    }
+
+    @Test
+    void documentsAreWrittenConditionallyAndExpireAndAreNoJobs() {
+        DocumentStore documents = store.documents();
+        assertThat(get(documents.write("a/1", "", "één", NOW))).isTrue();
+        assertThat(get(documents.write("a/1", "", "two", NOW))).isFalse();
+        assertThat(get(documents.write("a/1", "other", "two", NOW))).isFalse();
+        assertThat(get(documents.write("a/1", "één", "two", LATER))).isTrue();
+        List.of("a/10", "a/2", "b").forEach(key -> get(documents.write(key, null, key, NOW)));
+        assertThat(get(documents
+                        .scan(KeyRange.of("a/"), 2)
+                        .map(DocumentStore.Document::content)
+                        .collectList()))
+                .containsExactly("two", "a/10", "a/2");
+        assertThat(get(store.scan("", 10))).isEmpty();
+        assertThat(claim(store, 10)).isEmpty();
+
+        run(documents.expire(NOW));
+        assertThat(get(documents.read(new KeyRange("a", "c"), 10))).hasSize(1);
+        run(documents.delete(KeyRange.only("a/1")));
+        assertThat(documents.get("a/1").blockOptional(LIMIT)).isEmpty();
     }
 }

@@ -59,7 +59,7 @@ public abstract class SchedulerContract {
 
     private final List<DueJob> received = new CopyOnWriteArrayList<>();
     private volatile Mono<Void> response = Mono.empty();
-    private JobScheduler scheduler;
+    JobScheduler scheduler;
 
     /** Starts a scheduler with what the previous one has stored. */
     protected abstract JobScheduler start();
@@ -81,7 +81,7 @@ public abstract class SchedulerContract {
         stop();
     }
 
-    private void restartAfter(Duration pause) {
+    void restartAfter(Duration pause) {
         close();
         clock.skipped = clock.skipped.plus(pause);
         open();
@@ -117,11 +117,11 @@ public abstract class SchedulerContract {
         return Objects.requireNonNull(scheduler.failedTriggers().list(limit).block(LIMIT));
     }
 
-    private List<FailedTrigger> failed() {
+    List<FailedTrigger> failed() {
         return failed(10).triggers();
     }
 
-    private static void until(Callable<Boolean> condition) {
+    static void until(Callable<Boolean> condition) {
         await().pollInterval(Duration.ofMillis(5)).atMost(LIMIT).until(condition);
     }
 

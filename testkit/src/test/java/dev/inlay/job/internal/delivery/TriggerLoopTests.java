@@ -2,6 +2,7 @@ package dev.inlay.job.internal.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobTimes;
@@ -13,7 +14,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -29,9 +32,20 @@ class TriggerLoopTests {
     void callsDoNotPileUpWhileTheDatabaseIsSilent() {
         List<String> calls = new ArrayList<>();
         Sinks.Empty<Object> reply = Sinks.empty();
+        AtomicBoolean hasStarted = new AtomicBoolean();
+        DocumentStore documents = proxy(DocumentStore.class, (store, method, arguments) -> {
+            if (!hasStarted.getAndSet(true)) {
+                return Mono.empty();
+            }
+            calls.add("pauses");
+            return reply.asMono();
+        });
         JobStore silent = proxy(JobStore.class, (store, method, arguments) -> {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(store, method, arguments);
+            }
+            if (method.getName().equals("documents")) {
+                return documents;
             }
             calls.add(method.getName());
             return reply.asMono();
@@ -41,11 +55,11 @@ class TriggerLoopTests {
                 .start();
 
         clock.advanceTimeBy(Duration.ofSeconds(30));
-        assertThat(calls).containsExactly("claimDue", "parkedTargets");
+        assertThat(calls).containsExactly("claimDue", "parkedTargets", "pauses");
 
         calls.clear();
         reply.tryEmitError(new StoreException(new TimeoutException(), false));
         clock.advanceTimeBy(Duration.ofSeconds(1));
-        assertThat(calls).containsExactlyInAnyOrder("claimDue", "parkedTargets");
+        assertThat(calls).containsExactlyInAnyOrder("claimDue", "parkedTargets", "pauses");
     }
 }

@@ -1,0 +1,101 @@
+package dev.inlay.controlplane.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.protocol.internal.scheduler.Job;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The queue of a method with several replicas, in virtual time. */
+class MethodQueueSimulationTests {
+
+    private static MethodOffer mail(int capacity, int concurrency) {
+        return new MethodOffer("mail", List.of("mail-*"), true, capacity, concurrency);
+    }
+
+    private static void backlog(SimulatedCluster cluster, SimulatedCluster.Replica replica, int count) {
+        cluster.calmDown();
+        cluster.run(Duration.ofSeconds(2));
+        for (int i = 0; i < count; i++) {
+            replica.create(
+                    "mail-" + i,
+                    "shop",
+                    Job.newBuilder().setDueTime(i % 2 + "s").build());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5})
+    void theLimitHoldsThroughCrashesRestartsAndLostReplies(int limit) {
+        SimulatedCluster cluster = new SimulatedCluster(limit);
+        Random random = new Random(limit);
+        List<SimulatedCluster.Replica> replicas = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            replicas.add(cluster.replica("first-" + i));
+            replicas.get(i).connect("shop", mail(2, limit));
+        }
+        backlog(cluster, replicas.get(0), 300);
+        cluster.run(Duration.ofSeconds(3));
+        for (int step = 0; step < 100; step++) {
+            int index = random.nextInt(3);
+            switch (random.nextInt(10)) {
+                case 0 -> replicas.get(index).crash();
+                case 1 -> replicas.get(index).stop();
+                default -> replicas.get(index).loseReply();
+            }
+            if (replicas.get(index).isDown()) {
+                replicas.set(index, cluster.replica("next-" + step));
+                replicas.get(index).connect("shop", mail(2, limit));
+            }
+            cluster.run(Duration.ofMillis(random.nextInt(600)));
+        }
+        cluster.run(Duration.ofSeconds(70));
+
+        assertThat(cluster.mostRunning()).isEqualTo(limit);
+        assertThat(cluster.late()).isEmpty();
+        assertThat(cluster.violations()).isEmpty();
+    }
+
+    @Test
+    void workersShareTheBacklogOfAnInstanceThatOnlyEnqueues() {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        SimulatedCluster.Replica web = cluster.replica("web");
+        SimulatedCluster.App enqueuing = web.connect("shop", mail(0, 0));
+        SimulatedCluster.App first = cluster.replica("first").connect("shop", mail(2, 0));
+        SimulatedCluster.App second = cluster.replica("second").connect("shop", mail(2, 0));
+        backlog(cluster, web, 400);
+        cluster.run(Duration.ofSeconds(30));
+
+        assertThat(enqueuing.received()).isZero();
+        assertThat(first.received()).isBetween(140, 260).isEqualTo(400 - second.received());
+    }
+
+    @Test
+    void theJobsOfAMethodMoveOnWhenNoInstanceHasItAndItsTasksStay() {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        SimulatedCluster.Replica old = cluster.replica("old");
+        old.connect("shop", mail(0, 0));
+        backlog(cluster, old, 10);
+        old.create(
+                TaskNames.of("mail", "1"),
+                "shop",
+                Job.newBuilder().setDueTime("0s").build());
+        cluster.run(Duration.ofSeconds(2));
+        SimulatedCluster.App renamed =
+                cluster.replica("new").connect("shop", new MethodOffer("all", List.of("*"), false, 2, 0));
+        cluster.run(Duration.ofMinutes(5));
+        assertThat(renamed.received()).isZero();
+
+        old.stop();
+        cluster.run(Duration.ofSeconds(90));
+        assertThat(renamed.received()).isEqualTo(10);
+        assertThat(cluster.late()).singleElement().asString().contains("inlay.task:mail:key.1");
+    }
+}

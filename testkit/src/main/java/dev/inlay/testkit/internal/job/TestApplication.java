@@ -1,0 +1,103 @@
+package dev.inlay.testkit.internal.job;
+
+import dev.inlay.block.BlockContext;
+import dev.inlay.block.BlockInstance;
+import dev.inlay.block.NoSettings;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.call.Invocation;
+import dev.inlay.internal.call.MethodInvoker;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.job.JobBlock;
+import dev.inlay.job.JobContext;
+import dev.inlay.job.internal.run.JobDefinition;
+import dev.inlay.job.internal.run.JobPolicy;
+import dev.inlay.job.internal.run.JobRegistry;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.telemetry.Telemetry;
+import dev.inlay.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** The jobs building block on a scheduler, with functions in place of the methods of beans. */
+final class TestApplication {
+
+    static final int CAPACITY = 4;
+
+    /** The methods that are running share the places, as they do in the starter. */
+    private final Limiter places = new Limiter("the methods", CAPACITY, QueueLimit.STANDARD);
+
+    private final BlockInstance<?> block;
+
+    @SuppressWarnings("NullAway") // The block uses none of the rest.
+    TestApplication(AppIdentity app, JobScheduler scheduler, TimeSource time) {
+        block = new JobBlock()
+                .create(
+                        new BlockContext(
+                                app,
+                                null,
+                                null,
+                                null,
+                                Telemetry.none(),
+                                JsonCodec.standard(),
+                                time,
+                                () -> null,
+                                Set.of(),
+                                null,
+                                null,
+                                scheduler,
+                                null,
+                                0),
+                        NoSettings.INSTANCE);
+    }
+
+    <T> T client(Class<T> type) {
+        return block.clients().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Adds a method for its tasks, and for the jobs whose names begin with its own and a hyphen. */
+    void add(String name, @Nullable Duration runsAfter, JobPolicy policy, Function<JobContext, Mono<Void>> body) {
+        MethodInvoker invoker = new MethodInvoker() {
+            @Override
+            public int capacity() {
+                return CAPACITY;
+            }
+
+            @Override
+            public <T> Mono<T> admit(int priority, Mono<T> work) {
+                return places.run(0, work);
+            }
+
+            @Override
+            public Mono<Void> invoke(Invocation call, @Nullable Object... arguments) {
+                return Mono.fromCallable(() -> {
+                            try (AutoCloseable ignored = call.scope().get()) {
+                                return body.apply(JobContext.current());
+                            }
+                        })
+                        .flatMap(result -> result)
+                        .or(call.stop().flatMap(Mono::error));
+            }
+        };
+        client(JobRegistry.class)
+                .add(new JobDefinition(
+                        name, List.of(name + "-*"), true, runsAfter, policy, invoker, (job, data) -> new Object[0]));
+    }
+
+    Mono<Void> start() {
+        return block.startInbound();
+    }
+
+    Mono<Void> stop() {
+        return block.stopInbound().then(block.close());
+    }
+}

@@ -70,6 +70,12 @@ public final class ApplicationScheduler implements JobScheduler {
         background.add(closed);
     }
 
+    /** For jobs that were stored without {@link #schedule}. A later scheduler takes them over only if their use is recorded. */
+    public void noteUse() {
+        used();
+        afterMove().then(afterRecord()).subscribe();
+    }
+
     private void used() {
         Runnable listener = useListener;
         if (listener != null) {

@@ -29,4 +29,10 @@ public final class TaskNames {
         int end = job.startsWith(PREFIX) ? job.lastIndexOf(':') : -1;
         return end > PREFIX.length() ? job.substring(PREFIX.length(), end) : null;
     }
+
+    /** Whether other tasks can get the same name. */
+    public static boolean hasKey(String task) {
+        int id = task.lastIndexOf(':') + 1;
+        return task.startsWith(KEY, id) || task.startsWith(HASHED_KEY, id);
+    }
 }

@@ -2,12 +2,18 @@ package dev.inlay.job;
 
 import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.InlayException;
+import dev.inlay.error.JobError;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.JobOutbox;
+import dev.inlay.job.internal.TaskSink;
+import dev.inlay.job.internal.TaskTable;
+import dev.inlay.job.internal.move.ApplicationScheduler;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** {@link JobChanges} of the runtime's scheduler. */
@@ -17,17 +23,56 @@ record DefaultJobChanges(DefaultJobClient immediate, TimeSource time) implements
 
     @Override
     public JobClient client(JobOutbox outbox) {
-        return new TransactionalJobClient(immediate, outbox, time);
+        TaskSink inOutbox = (tasks, events) -> Flux.fromIterable(events.get())
+                .concatMap(event -> outbox.offer(event.topic(), () -> event)
+                        .flatMap(isStored -> isStored ? Mono.empty() : apply(event)))
+                .then();
+        return new TransactionalJobClient(immediate, outbox, () -> Mono.just(inOutbox), time);
+    }
+
+    @Override
+    public JobClient withTasks(JobClient client, TaskSink.Source transactions) {
+        JobOutbox outbox =
+                client instanceof TransactionalJobClient named ? named.outbox() : (topic, change) -> Mono.just(false);
+        return new TransactionalJobClient(immediate, outbox, transactions, time);
+    }
+
+    @Override
+    public TaskTable taskTable() {
+        TaskTable table = immediate.scheduler().extension(TaskTable.class);
+        return (caller, tasks) -> table == null
+                ? Mono.empty()
+                : table.insert(caller, tasks)
+                        .onErrorMap(
+                                JobSchedulerException.class,
+                                error -> DefaultJobClient.explain(
+                                        "enqueue",
+                                        tasks.get(0).key().name(),
+                                        JobException.of(JobError.SCHEDULE, error)))
+                        .doOnNext(inserted -> {
+                            if (immediate.scheduler() instanceof ApplicationScheduler scheduler) {
+                                scheduler.noteUse();
+                            }
+                        });
+    }
+
+    @Override
+    public boolean expectsTasks() {
+        return immediate.handlers().hasMethodForTasks();
     }
 
     @Override
     public Mono<Void> apply(PublishRequest stored) {
         return Mono.defer(() -> {
             JobChange change = JobChange.of(stored);
-            return change.applyTo(immediate.jobs()).onErrorResume(DefaultJobChanges::isInvalid, error -> {
-                LOG.error("The committed change of the job '{}' is skipped: {}", change.name(), error.getMessage());
-                return Mono.empty();
-            });
+            return change.applyTo(immediate.jobs(), JobChange.dataTypeOf(stored))
+                    .onErrorResume(DefaultJobChanges::isInvalid, error -> {
+                        LOG.error(
+                                "The committed change of the job '{}' is skipped: {}",
+                                change.name(),
+                                error.getMessage());
+                        return Mono.empty();
+                    });
         });
     }
 

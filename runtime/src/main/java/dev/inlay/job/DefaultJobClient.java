@@ -18,8 +18,7 @@ import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Iterator;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -67,13 +66,17 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
     @Override
     public <T, E> Mono<Void> enqueueAll(
             Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
-        return Mono.deferContextual(caller -> Flux.fromIterable(tasks(type, items, call, options, caller))
-                .flatMap(this::store, PARALLEL_TASKS)
-                .then());
+        return Mono.deferContextual(caller -> storeAll(tasks(type, items, call, options, caller)));
     }
 
-    /** All at once, because the items and the functions are the caller's and may need its thread, as lazy entities do. */
-    <T, E> List<dev.inlay.scheduler.Job> tasks(
+    Mono<Void> storeAll(TaskChunks tasks) {
+        return tasks.readAtOnce()
+                .concatMapIterable(chunk -> chunk)
+                .flatMap(this::store, PARALLEL_TASKS)
+                .then();
+    }
+
+    <T, E> TaskChunks tasks(
             Class<T> type,
             Iterable<E> items,
             TaskCall.ForEach<T, E> call,
@@ -81,9 +84,11 @@ record DefaultJobClient(RawJobClient jobs, JobScheduler scheduler, JobRegistry h
             ContextView caller) {
         handlers.checkCall(type, call.getClass());
         String dataType = dataType(caller);
-        List<dev.inlay.scheduler.Job> tasks = new ArrayList<>();
-        items.forEach(item -> tasks.add(task(type, bean -> call.call(bean, item), options.apply(item), dataType)));
-        return tasks;
+        Iterator<E> rest = items.iterator();
+        return new TaskChunks(rest::hasNext, () -> {
+            E item = rest.next();
+            return task(type, bean -> call.call(bean, item), options.apply(item), dataType);
+        });
     }
 
     <T> dev.inlay.scheduler.Job task(Class<T> type, TaskCall<T> call, TaskOptions options, String dataType) {

@@ -14,6 +14,7 @@ import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ record JobChange(
 
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
+
+    /** In the metadata, so that the document stays as all releases read it. */
+    private static final String DATA_TYPE = "inlay-job-data-type";
 
     /** Their names are stored. */
     enum Operation {
@@ -76,14 +80,31 @@ record JobChange(
     }
 
     /** One key for all jobs, because the deletion of a prefix must not overtake the change of any name. */
-    PublishRequest toEvent() {
+    PublishRequest toEvent(String dataType) {
+        return toEvent(JobChanges.DESTINATION, Map.of(BrokerMessage.KEY, "jobs"), dataType);
+    }
+
+    PublishRequest toTaskEvent(String dataType) {
+        return toEvent(JobChanges.TASKS, Map.of(), dataType);
+    }
+
+    private PublishRequest toEvent(String destination, Map<String, String> order, String dataType) {
+        Map<String, String> metadata = new HashMap<>(order);
+        if (!dataType.isEmpty()) {
+            metadata.put(DATA_TYPE, dataType);
+        }
         return new PublishRequest(
-                JobChanges.DESTINATION,
+                destination,
                 topic(operation, name),
                 JsonCodec.standard().encode(this),
                 "application/json",
-                Map.of(BrokerMessage.KEY, "jobs"),
+                metadata,
                 MessageHeaders.empty());
+    }
+
+    /** The type of the job's data, which has the context of its creator. */
+    static String dataTypeOf(PublishRequest stored) {
+        return stored.metadata().getOrDefault(DATA_TYPE, "");
     }
 
     /** Lets an outbox find the changes of a job. A hash fits every column, and a collision only delays a change. */
@@ -93,16 +114,16 @@ record JobChange(
                 : "job-" + Integer.toHexString(Objects.hashCode(name));
     }
 
-    Mono<Void> applyTo(RawJobClient jobs) {
+    Mono<Void> applyTo(RawJobClient jobs, String dataType) {
         return switch (operation) {
-            case SCHEDULE -> jobs.schedule(job(), true);
-            case SCHEDULE_IF_ABSENT -> jobs.schedule(job(), false).onErrorComplete(JobException::isDuplicate);
+            case SCHEDULE -> jobs.schedule(job(dataType), true);
+            case SCHEDULE_IF_ABSENT -> jobs.schedule(job(dataType), false).onErrorComplete(JobException::isDuplicate);
             case DELETE -> jobs.delete(name);
             case DELETE_ALL -> jobs.deleteAll(name);
         };
     }
 
-    private Job job() {
+    private Job job(String dataType) {
         FailurePolicy constant = retry == null ? null : new FailurePolicy.Constant(retry, maxRetries);
         return new Job(
                 new JobKey(JobTarget.APPLICATION, name),
@@ -110,7 +131,7 @@ record JobChange(
                 dueTime,
                 ttl,
                 repeats,
-                new JobData("", data),
+                new JobData(dataType, data),
                 drop ? new FailurePolicy.Drop() : constant);
     }
 }

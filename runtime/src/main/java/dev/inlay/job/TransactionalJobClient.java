@@ -7,6 +7,8 @@ import dev.inlay.error.JobError;
 import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.JobChange.Operation;
 import dev.inlay.job.internal.JobOutbox;
+import dev.inlay.job.internal.TaskSink;
+import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobNames;
@@ -16,31 +18,39 @@ import dev.inlay.scheduler.JobTarget;
 import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.time.TimeSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * See {@link dev.inlay.job.internal.JobChanges#client}. It checks a change as a scheduler will, because the caller cannot be told
  * after the commit.
  */
-record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, TimeSource time) implements JobClient {
+record TransactionalJobClient(
+        DefaultJobClient immediate, JobOutbox outbox, TaskSink.Source transactions, TimeSource time)
+        implements JobClient {
 
     /** Every outbox and scheduler takes this much. */
     private static final int MAX_DATA = 512 * 1024;
 
     @Override
     public Mono<Void> schedule(String name, JobOptions options, @Nullable Object data) {
-        return offer(Operation.SCHEDULE, name, operation -> scheduling(operation, name, options, data))
+        return offer(
+                        Operation.SCHEDULE,
+                        name,
+                        caller -> scheduling(Operation.SCHEDULE, immediate.job(name, options, data, caller)))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.schedule(name, options, data));
     }
 
     @Override
     public Mono<Boolean> scheduleIfAbsent(String name, JobOptions options, @Nullable Object data) {
-        return Mono.defer(() -> {
+        return Mono.deferContextual(caller -> {
             Operation operation = Operation.SCHEDULE_IF_ABSENT;
             Mono<Boolean> isAbsent = Mono.defer(() -> get(name))
                     .hasElement()
@@ -48,7 +58,7 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
                     .cache();
             return outbox.offer(
                             JobChange.topic(operation, name),
-                            () -> scheduling(operation, name, options, data).toEvent(),
+                            () -> scheduling(operation, immediate.job(name, options, data, caller)),
                             isAbsent)
                     .flatMap(isStored -> isStored ? isAbsent : immediate.scheduleIfAbsent(name, options, data));
         });
@@ -56,23 +66,68 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
 
     @Override
     public Mono<Void> delete(String name) {
-        return offer(Operation.DELETE, name, operation -> deleting(operation, name))
+        return offer(Operation.DELETE, name, caller -> deleting(Operation.DELETE, name))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.delete(name));
     }
 
     @Override
     public Mono<Void> deleteAll(String namePrefix) {
-        return offer(Operation.DELETE_ALL, namePrefix, operation -> deleting(operation, namePrefix))
+        return offer(Operation.DELETE_ALL, namePrefix, caller -> deleting(Operation.DELETE_ALL, namePrefix))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.deleteAll(namePrefix));
     }
 
-    private Mono<Boolean> offer(Operation operation, String name, Function<Operation, JobChange> change) {
-        return Mono.defer(() -> outbox.offer(
-                JobChange.topic(operation, name), () -> change.apply(operation).toEvent()));
+    @Override
+    public <T> Mono<String> enqueue(Class<T> type, TaskCall<T> call, TaskOptions options) {
+        return Mono.deferContextual(caller -> {
+            Job task = immediate.task(type, call, options, immediate.dataType(caller));
+            return inTransaction(sink -> add(sink, List.of(task)), () -> immediate.store(task))
+                    .thenReturn(task.key().name());
+        });
     }
 
-    private JobChange scheduling(Operation operation, String name, JobOptions options, @Nullable Object data) {
-        Job job = immediate.job(name, options, data, reactor.util.context.Context.empty());
+    @Override
+    public <T, E> Mono<Void> enqueueAll(
+            Class<T> type, Iterable<E> items, TaskCall.ForEach<T, E> call, Function<E, TaskOptions> options) {
+        return Mono.deferContextual(caller -> {
+            TaskChunks tasks = immediate.tasks(type, items, call, options, caller);
+            return inTransaction(
+                    sink -> (sink.staysOnThread() ? tasks.readOnDemand() : tasks.readAtOnce())
+                            .concatMap(chunk -> add(sink, chunk), 0)
+                            .then(),
+                    () -> immediate.storeAll(tasks));
+        });
+    }
+
+    private Mono<Void> inTransaction(Function<TaskSink, Mono<Void>> work, Supplier<Mono<Void>> otherwise) {
+        return transactions
+                .current()
+                .map(work)
+                .defaultIfEmpty(Mono.defer(otherwise))
+                .flatMap(chosen -> chosen);
+    }
+
+    /** Checks the tasks on each of their ways, so that an application behaves alike with every scheduler. */
+    private Mono<Void> add(TaskSink sink, List<Job> tasks) {
+        List<JobChange> changes = tasks.stream()
+                .map(task -> checked(Operation.SCHEDULE_IF_ABSENT, task))
+                .toList();
+        String dataType = tasks.get(0).data().type();
+        return sink.add(tasks, () -> changes.stream()
+                .map(change -> change.toTaskEvent(dataType))
+                .toList());
+    }
+
+    private Mono<Boolean> offer(Operation operation, String name, Function<ContextView, PublishRequest> change) {
+        return Mono.deferContextual(
+                caller -> outbox.offer(JobChange.topic(operation, name), () -> change.apply(caller)));
+    }
+
+    private PublishRequest scheduling(Operation operation, Job job) {
+        return checked(operation, job).toEvent(job.data().type());
+    }
+
+    private JobChange checked(Operation operation, Job job) {
+        String name = job.key().name();
         try {
             JobNames.check(job.key());
             TriggerTimes.checkLimits(job);
@@ -91,14 +146,14 @@ record TransactionalJobClient(DefaultJobClient immediate, JobOutbox outbox, Time
         }
     }
 
-    private static JobChange deleting(Operation operation, String name) {
+    private static PublishRequest deleting(Operation operation, String name) {
         try {
             // A prefix must be the beginning of a valid name, and may be empty.
             JobNames.check(new JobKey(JobTarget.APPLICATION, operation == Operation.DELETE ? name : name + "*"));
         } catch (IllegalArgumentException e) {
             throw invalid(JobError.DELETE, "delete the job '" + name + "'", e);
         }
-        return JobChange.deleting(operation, name);
+        return JobChange.deleting(operation, name).toEvent("");
     }
 
     private static InlayException invalid(JobError code, String attempt, IllegalArgumentException reason) {

@@ -15,8 +15,20 @@ public interface JobChanges {
     /** In the place of the name of a broker. A release that does not know it finds no such component, and keeps the events. */
     String DESTINATION = "inlay:jobs";
 
+    /** The same for background tasks. Their events have no key, so they are applied at the same time. */
+    String TASKS = "inlay:tasks";
+
     /** A client that offers each change to an outbox. It does not leave the caller's thread before it does so. */
     JobClient client(JobOutbox outbox);
+
+    /** @param client that of the runtime, or one from {@link #client}. The result changes named jobs as it does */
+    JobClient withTasks(JobClient client, TaskSink.Source transactions);
+
+    /** No transaction reaches it unless the scheduler is that of a cluster on PostgreSQL. */
+    TaskTable taskTable();
+
+    /** Whether the application has a method that only background tasks can call. */
+    boolean expectsTasks();
 
     /** The clock from which delays count. */
     TimeSource time();
@@ -26,6 +38,8 @@ public interface JobChanges {
 
     /** Sends what an outbox has stored: changes of jobs to the scheduler, and events to the function. */
     default Function<PublishRequest, Mono<Void>> orElse(Function<PublishRequest, Mono<Void>> broker) {
-        return stored -> stored.pubsub().equals(DESTINATION) ? apply(stored) : broker.apply(stored);
+        return stored -> stored.pubsub().equals(DESTINATION) || stored.pubsub().equals(TASKS)
+                ? apply(stored)
+                : broker.apply(stored);
     }
 }

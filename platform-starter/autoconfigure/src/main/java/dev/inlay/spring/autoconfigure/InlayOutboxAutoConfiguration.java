@@ -6,6 +6,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.TaskSink;
 import dev.inlay.pubsub.BlockingPublishClient;
 import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
@@ -30,7 +31,9 @@ import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.spi.ConnectionFactory;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -53,6 +56,7 @@ import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the {@link Outbox}, the {@link Inbox} and the {@link PublishClient} of
@@ -104,10 +108,12 @@ public class InlayOutboxAutoConfiguration {
     @Conditional(OnDatabase.class)
     ApplicationDatabases inlayApplicationDatabases(
             ObjectProvider<JdbcDatabases> jdbc, ObjectProvider<R2dbcDatabase> r2dbc, ListableBeanFactory beans) {
-        return () -> Stream.<SqlDatabase>concat(
+        // The same objects each time, by which tasks find the outbox of their database.
+        Supplier<List<SqlDatabase>> databases = SingletonSupplier.of(() -> Stream.<SqlDatabase>concat(
                         jdbc.stream().flatMap(each -> each.all().stream()),
                         r2dbc.stream().flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
-                .toList();
+                .toList());
+        return databases::get;
     }
 
     /** Never lazy, because the outbox must apply what was committed before a crash, whether or not a bean uses jobs again. */
@@ -116,11 +122,17 @@ public class InlayOutboxAutoConfiguration {
     @Conditional(OnDatabase.class)
     @ConditionalOnMissingBean
     @ConditionalOnProperty("inlay.outbox.jobs")
-    JobClient inlayJobClient(ObjectProvider<Outbox> outbox, InlayRuntime runtime, InlayProperties properties) {
+    JobClient inlayJobClient(
+            ObjectProvider<Outbox> outbox,
+            ObjectProvider<TaskSink.Source> tasks,
+            InlayRuntime runtime,
+            InlayProperties properties) {
         Outbox enabled = outbox.getIfAvailable();
-        return enabled == null
+        JobClient named = enabled == null
                 ? runtime.client(JobClient.class)
                 : enabled.jobClient(runtime, properties.outbox().orderedJobs());
+        TaskSink.Source transactions = tasks.getIfAvailable();
+        return transactions == null ? named : runtime.client(JobChanges.class).withTasks(named, transactions);
     }
 
     @Bean

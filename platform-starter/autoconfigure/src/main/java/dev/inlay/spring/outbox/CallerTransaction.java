@@ -3,6 +3,8 @@ package dev.inlay.spring.outbox;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -28,5 +30,16 @@ final class CallerTransaction {
                                     .next()
                                     .defaultIfEmpty(active.get(0));
                 });
+    }
+
+    /** Whether the caller is in a transaction that may write. Does not ask the databases, because their beans may depend on the client. */
+    static Mono<Boolean> isInAny() {
+        return ThreadTransaction.isWritable()
+                ? Mono.just(true)
+                : TransactionSynchronizationManager.forCurrentTransaction()
+                        .map(transaction -> transaction.isActualTransactionActive()
+                                && transaction.isSynchronizationActive()
+                                && !transaction.isCurrentTransactionReadOnly())
+                        .onErrorReturn(NoTransactionException.class, false);
     }
 }

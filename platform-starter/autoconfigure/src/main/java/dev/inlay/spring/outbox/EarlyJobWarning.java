@@ -5,8 +5,6 @@ import dev.inlay.job.internal.JobChanges;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.transaction.NoTransactionException;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Mono;
 
 /** Warns once that a job was changed before the commit of the caller's transaction. Thread-safe. */
@@ -36,7 +34,8 @@ final class EarlyJobWarning {
 
     /** A client that makes every change at once, and logs this warning in a transaction. */
     JobClient immediateClient(JobChanges changes) {
-        Mono<Boolean> waitsForCommit = Mono.defer(() -> hasWarned.get() ? Mono.just(false) : isInTransaction())
+        Mono<Boolean> waitsForCommit = Mono.defer(
+                        () -> hasWarned.get() ? Mono.just(false) : CallerTransaction.isInAny())
                 .map(isActive -> {
                     if (isActive) {
                         log();
@@ -44,16 +43,5 @@ final class EarlyJobWarning {
                     return false;
                 });
         return changes.client((topic, change) -> waitsForCommit);
-    }
-
-    /** Does not ask the databases, because their beans may depend on the client. */
-    private static Mono<Boolean> isInTransaction() {
-        return ThreadTransaction.isWritable()
-                ? Mono.just(true)
-                : TransactionSynchronizationManager.forCurrentTransaction()
-                        .map(transaction -> transaction.isActualTransactionActive()
-                                && transaction.isSynchronizationActive()
-                                && !transaction.isCurrentTransactionReadOnly())
-                        .onErrorReturn(NoTransactionException.class, false);
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.TaskSink;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.sql.ApplicationDatabases;
@@ -21,20 +22,61 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the jobs of an application that has a database, and does not itself set
- * {@code inlay.outbox.jobs=true}. The beans are lazy, so that the database of an application without jobs is left alone.
+ * {@link AutoConfiguration Auto-configuration} for background tasks in transactions, and for the jobs of an application that does not
+ * itself set {@code inlay.outbox.jobs=true}. The beans are lazy, so that the database of an application without jobs is left alone.
  */
 @AutoConfiguration(
         afterName = "dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration",
         beforeName = "dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
 @ConditionalOnClass(PlatformTransactionManager.class)
-@ConditionalOnBean(ApplicationDatabases.class)
+@ConditionalOnBean(OutboxLifecycle.class)
 class InlayJobTransactionAutoConfiguration {
 
     @Bean
     @Lazy
     @ConditionalOnMissingBean
     JobClient inlayJobClient(
+            InlayRuntime runtime,
+            InlayProperties properties,
+            Environment environment,
+            ObjectProvider<Outbox> outbox,
+            ObjectProvider<StoredJobWatcher> watcher,
+            ObjectProvider<ApplicationDatabases> databases,
+            TaskSink.Source tasks) {
+        JobClient named = databases.getIfAvailable() == null
+                ? runtime.client(JobClient.class)
+                : ofNamedJobs(runtime, properties, environment, outbox, watcher);
+        return runtime.client(JobChanges.class).withTasks(named, tasks);
+    }
+
+    @Bean
+    @Lazy
+    TaskSink.Source inlayTaskTransactions(
+            InlayRuntime runtime,
+            AppIdentity app,
+            InlayProperties properties,
+            ObjectProvider<ApplicationDatabases> databases,
+            ObjectProvider<Outbox> outbox,
+            OutboxLifecycle lifecycle) {
+        JobChanges changes = runtime.client(JobChanges.class);
+        return lifecycle.use(new TaskTransactions(
+                () -> databases.stream().flatMap(each -> each.all().stream()).toList(),
+                changes,
+                new TaskOutbox(outbox::getIfAvailable, settings(app, properties), changes, TimeSource.system()),
+                properties.cluster().store() == InlayProperties.Cluster.Store.POSTGRESQL
+                        && properties.cluster().member()));
+    }
+
+    private static OutboxSettings settings(AppIdentity app, InlayProperties properties) {
+        return new OutboxSettings(
+                app.appId(),
+                properties.outbox().table(),
+                database -> false,
+                properties.outbox().pollInterval(),
+                pubsub -> properties.isolated());
+    }
+
+    private static JobClient ofNamedJobs(
             InlayRuntime runtime,
             InlayProperties properties,
             Environment environment,
@@ -70,15 +112,9 @@ class InlayJobTransactionAutoConfiguration {
             InlayProperties properties,
             OutboxLifecycle lifecycle,
             ListableBeanFactory beans) {
-        OutboxSettings settings = new OutboxSettings(
-                app.appId(),
-                properties.outbox().table(),
-                database -> false,
-                properties.outbox().pollInterval(),
-                pubsub -> false);
         StoredJobWatcher watcher = new StoredJobWatcher(
                 databases::all,
-                settings,
+                settings(app, properties),
                 () -> lifecycle.outbox().findAny().isPresent(),
                 () -> beans.getBean(Outbox.class),
                 TimeSource.system());

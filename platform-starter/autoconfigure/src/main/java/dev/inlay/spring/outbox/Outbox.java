@@ -158,6 +158,13 @@ public final class Outbox implements DatabaseService {
                 .any(isStored -> isStored);
     }
 
+    OutboxRelay relayOf(SqlDatabase database) {
+        return relays.stream()
+                .filter(relay -> relay.database().equals(database))
+                .findFirst()
+                .orElseThrow();
+    }
+
     WorkflowOutbox ofWorkflows() {
         return new WorkflowOutbox() {
             @Override

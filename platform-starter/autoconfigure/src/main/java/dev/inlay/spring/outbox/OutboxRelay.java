@@ -144,6 +144,15 @@ final class OutboxRelay {
         return table.add(event, time.now()).then(Mono.defer(() -> database.afterCommit(() -> committed(event))));
     }
 
+    /** Stores events for one component in the caller's transaction, and returns what must run after the commit. */
+    Mono<Runnable> storeAll(List<PublishRequest> events) {
+        String pubsub = events.get(0).pubsub();
+        return table.addAll(events, time.now()).thenReturn(() -> {
+            state = TableState.READY;
+            component(pubsub).wake();
+        });
+    }
+
     /** Stores a change of a job outside a transaction if a committed change of that job waits, and tells whether it did. */
     Mono<Boolean> appendBehindSameJob(String topic, Mono<PublishRequest> change, boolean holdsConnection) {
         // A second database that is down may have no outbox at all, and must not delay each change.

@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The table with the events that wait to be published. Thread-safe. */
@@ -113,40 +115,59 @@ final class OutboxTable {
         return schema.exists();
     }
 
-    /** Whether the table exists and has events for a component, rejected or not. */
-    Mono<Boolean> existsWith(String pubsub) {
+    /** Whether the table exists and has events for one of the components, rejected or not. */
+    Mono<Boolean> existsWith(String... pubsubs) {
         return schema.isSupported()
                 .flatMap(isSupported -> isSupported ? exists() : Mono.just(false))
-                .flatMap(exists -> exists ? hasTopic(pubsub, List.of()) : Mono.just(false));
+                .flatMap(exists -> exists
+                        ? Flux.fromArray(pubsubs)
+                                .concatMap(pubsub -> hasTopic(pubsub, List.of()))
+                                .reduce(false, Boolean::logicalOr)
+                        : Mono.just(false));
     }
 
     /** Adds an event in the caller's transaction. */
     Mono<Void> add(PublishRequest event, Instant now) {
-        return insert(event, now, database::updateInTransaction);
+        return addAll(List.of(event), now);
+    }
+
+    /** The same for several, with one statement. */
+    Mono<Void> addAll(List<PublishRequest> events, Instant now) {
+        return insert(events, now, database::updateInTransaction);
     }
 
     /** Adds an event in a transaction of its own. */
     Mono<Void> addAndCommit(PublishRequest event, Instant now) {
-        return insert(event, now, database::update);
+        return insert(List.of(event), now, database::update);
+    }
+
+    private List<Object> row(PublishRequest event, Instant now) {
+        String key = new BrokerMessage(event.topic(), event.data(), event.metadata()).key();
+        return List.of(
+                app,
+                event.pubsub(),
+                event.topic(),
+                key == null ? "" : key,
+                event.contentType(),
+                new String(JSON.encode(event.metadata()), StandardCharsets.UTF_8),
+                event.data(),
+                now.toEpochMilli());
     }
 
     private Mono<Void> insert(
-            PublishRequest event, Instant now, BiFunction<String, Map<String, ?>, Mono<Long>> update) {
-        String key = new BrokerMessage(event.topic(), event.data(), event.metadata()).key();
-        Map<String, Object> values = Map.of(
-                "app", app,
-                "pubsub", event.pubsub(),
-                "topic", event.topic(),
-                "key", key == null ? "" : key,
-                "type", event.contentType(),
-                "metadata", new String(JSON.encode(event.metadata()), StandardCharsets.UTF_8),
-                "data", event.data(),
-                "now", now.toEpochMilli());
+            List<PublishRequest> events, Instant now, BiFunction<String, Map<String, ?>, Mono<Long>> update) {
+        Map<String, Object> values = new HashMap<>();
+        StringJoiner rows = new StringJoiner(", ");
+        for (PublishRequest event : events) {
+            String parameter = "row" + values.size();
+            values.put(parameter, row(event, now));
+            rows.add("(:" + parameter + ", 0)");
+        }
         return schema.checkNotRefused()
                 .then(update.apply(
                         "INSERT INTO " + name
                                 + " (app, pubsub, topic, message_key, content_type, metadata, data, created_at, rejected)"
-                                + " VALUES (:app, :pubsub, :topic, :key, :type, :metadata, :data, :now, 0)",
+                                + " VALUES " + rows,
                         values))
                 .onErrorResume(InvalidDataAccessResourceUsageException.class, schema::missing)
                 .onErrorResume(MissingTableException.class, this::withLeaseTable)

@@ -43,14 +43,17 @@ final class RelayLease {
     RelayLease(SqlDatabase database, OutboxSettings settings, TimeSource time) {
         this.database = database;
         this.app = settings.app();
-        this.table = settings.table() + SUFFIX;
+        this.table = tableOf(settings);
         this.schema = schema(database, settings);
         this.time = time;
     }
 
     static Schema schema(SqlDatabase database, OutboxSettings settings) {
-        return new Schema(
-                database, settings.mayCreateTables().test(database), settings.table() + SUFFIX, List.of(DEFINITION));
+        return new Schema(database, settings.mayCreateTables().test(database), tableOf(settings), List.of(DEFINITION));
+    }
+
+    static String tableOf(OutboxSettings settings) {
+        return settings.table() + SUFFIX;
     }
 
     String tableName() {

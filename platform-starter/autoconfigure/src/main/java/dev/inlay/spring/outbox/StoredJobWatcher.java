@@ -69,7 +69,8 @@ final class StoredJobWatcher implements DatabaseService {
         return orFalse(Mono.fromSupplier(databases)
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMapIterable(all -> all)
-                .concatMap(database -> orFalse(new OutboxTable(database, settings).existsWith(JobChanges.DESTINATION)))
+                .concatMap(database -> orFalse(
+                        new OutboxTable(database, settings).existsWith(JobChanges.DESTINATION, JobChanges.TASKS)))
                 .reduce(false, Boolean::logicalOr));
     }
 

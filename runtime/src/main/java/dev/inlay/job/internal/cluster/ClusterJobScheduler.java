@@ -3,12 +3,17 @@ package dev.inlay.job.internal.cluster;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.delivery.JobCreation;
 import dev.inlay.job.internal.embedded.EmbeddedTriggers;
 import dev.inlay.job.internal.embedded.StoreJobScheduler;
+import dev.inlay.job.internal.sql.SqlJobStore;
+import dev.inlay.job.internal.sql.TaskInserts;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.Job;
@@ -23,10 +28,12 @@ import dev.inlay.time.internal.Handoff;
 import java.sql.SQLDataException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -41,7 +48,7 @@ import reactor.core.publisher.Mono;
  *
  * <p>An instance becomes a replica when it schedules a job, or finds one. Until then it only looks for one, once in each lease. Thread-safe.
  */
-public final class ClusterJobScheduler extends StoreJobScheduler {
+public final class ClusterJobScheduler extends StoreJobScheduler implements TaskTable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJobScheduler.class);
 
@@ -53,11 +60,13 @@ public final class ClusterJobScheduler extends StoreJobScheduler {
 
     private final Mono<JobStore> store;
     private final Duration lease;
+    private final JobTimes times = new JobTimes(ZoneId.systemDefault());
 
     /** Of the jobs that were listed, as long as a caller has them. */
     private final Map<Job, Instant> nextTimes = Collections.synchronizedMap(new WeakHashMap<>());
 
     private volatile @Nullable ClusterReplica replica;
+    private volatile @Nullable JobStore opened;
 
     /**
      * Connects to nothing yet.
@@ -69,7 +78,7 @@ public final class ClusterJobScheduler extends StoreJobScheduler {
     public ClusterJobScheduler(
             Mono<JobStore> store, AppIdentity app, Duration lease, Duration gracePeriod, TimeSource time) {
         super(app, gracePeriod, time);
-        this.store = store;
+        this.store = store.doOnNext(jobs -> opened = jobs);
         this.lease = lease;
     }
 
@@ -171,5 +180,27 @@ public final class ClusterJobScheduler extends StoreJobScheduler {
     @Override
     public boolean isShared() {
         return true;
+    }
+
+    @Override
+    public Mono<Runnable> insert(TaskTable.Caller caller, List<Job> tasks) {
+        return Mono.justOrEmpty(opened)
+                .switchIfEmpty(Mono.defer(() -> caller.await(call(Mono::just))))
+                .ofType(SqlJobStore.class)
+                .flatMap(jobs -> jobs.taskInserts()
+                        .insert(
+                                caller,
+                                tasks.stream().map(this::newTask).toList(),
+                                (queue, due) -> wake(jobs, queue, due)))
+                .onErrorMap(
+                        error -> error instanceof StoreException || error instanceof IllegalArgumentException,
+                        error -> failure(error));
+    }
+
+    private TaskInserts.NewTask newTask(Job task) {
+        ScheduleJobRequest request = request(task, false);
+        Trigger first = JobCreation.firstTrigger(key(task.key()), request, times, time);
+        return new TaskInserts.NewTask(
+                Objects.requireNonNull(first), request.getJob().getData());
     }
 }

@@ -18,6 +18,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Checks new jobs, computes their first triggers, and stores them. Thread-safe and non-blocking. */
@@ -39,34 +40,48 @@ public record JobCreation(JobStore store, TriggerLoop triggers, JobTimes times, 
     public Mono<Boolean> create(String key, ScheduleJobRequest request) {
         return Mono.defer(() -> {
             Job job = request.getJob();
-            Job withoutData = job.toBuilder().clearData().build();
-            JobKey name = JobKeys.jobKey(request.getName(), request.getMetadata());
-            JobNames.check(name);
-            TriggerTimes.checkLimits(JobMessages.read(name, withoutData));
-            // The database stores microseconds; the times of a job must be the same after a restart.
-            Instant now = time.now().truncatedTo(ChronoUnit.MICROS);
-            NextAttempt first = times.first(job, now);
-            if (first == null) {
+            Trigger trigger = firstTrigger(key, request, times, time);
+            if (trigger == null) {
                 return request.getOverwrite() ? store.delete(key).thenReturn(true) : Mono.just(true);
             }
-            NamedJob definition = NamedJob.newBuilder()
-                    .setName(request.getName())
-                    .setMetadata(request.getMetadata())
-                    .setJob(withoutData)
-                    .build();
-            if (definition.getSerializedSize() > MAX_DEFINITION) {
-                throw new IllegalArgumentException("the job has " + definition.getSerializedSize()
-                        + " bytes apart from its data (expected: at most " + MAX_DEFINITION + ")");
-            }
-            Trigger trigger = new Trigger(
-                    key,
-                    ThreadLocalRandom.current().nextLong(),
-                    JobKeys.target(request.getMetadata()),
-                    first.progress(),
-                    definition,
-                    job.getData().getSerializedSize());
             return triggers.create(trigger, job.hasData() ? job.getData() : null, request.getOverwrite());
         });
+    }
+
+    /**
+     * Null if the job is never due.
+     *
+     * @throws IllegalArgumentException if the job is invalid
+     */
+    public static @Nullable Trigger firstTrigger(
+            String key, ScheduleJobRequest request, JobTimes times, TimeSource time) {
+        Job job = request.getJob();
+        Job withoutData = job.toBuilder().clearData().build();
+        JobKey name = JobKeys.jobKey(request.getName(), request.getMetadata());
+        JobNames.check(name);
+        TriggerTimes.checkLimits(JobMessages.read(name, withoutData));
+        // The database stores microseconds; the times of a job must be the same after a restart.
+        Instant now = time.now().truncatedTo(ChronoUnit.MICROS);
+        NextAttempt first = times.first(job, now);
+        if (first == null) {
+            return null;
+        }
+        NamedJob definition = NamedJob.newBuilder()
+                .setName(request.getName())
+                .setMetadata(request.getMetadata())
+                .setJob(withoutData)
+                .build();
+        if (definition.getSerializedSize() > MAX_DEFINITION) {
+            throw new IllegalArgumentException("the job has " + definition.getSerializedSize()
+                    + " bytes apart from its data (expected: at most " + MAX_DEFINITION + ")");
+        }
+        return new Trigger(
+                key,
+                ThreadLocalRandom.current().nextLong(),
+                JobKeys.target(request.getMetadata()),
+                first.progress(),
+                definition,
+                job.getData().getSerializedSize());
     }
 
     /** Adds the failure policy that is applied, and the one repetition of a reminder with a period of zero. */

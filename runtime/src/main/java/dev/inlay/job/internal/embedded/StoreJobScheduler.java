@@ -7,7 +7,9 @@ import dev.inlay.job.internal.control.ApplicationStore;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
@@ -23,6 +25,7 @@ import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +96,7 @@ public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Rec
                 .onErrorMap(error -> !(error instanceof JobSchedulerException), StoreJobScheduler::failure);
     }
 
-    private static JobSchedulerException failure(Throwable error) {
+    protected static JobSchedulerException failure(Throwable error) {
         Reason reason = error instanceof StoreException ? Reason.UNAVAILABLE : Reason.FAILED;
         return new JobSchedulerException(
                 error instanceof IllegalArgumentException ? Reason.INVALID : reason, ErrorMessages.of(error), error);
@@ -111,6 +114,16 @@ public abstract class StoreJobScheduler implements JobScheduler, MethodOffer.Rec
             }
         }
         return current;
+    }
+
+    /** Jobs that are due at that time were added to a queue of the store, but not by {@link #schedule}. */
+    protected final void wake(JobStore jobs, String queue, Instant due) {
+        TriggerLoop loop = triggers(jobs).loop();
+        if (queue.equals(QueueNames.SCHEDULED)) {
+            loop.wakeAt(due);
+        } else {
+            loop.wakeFor(QueueNames.targetOf(queue));
+        }
     }
 
     private String appTarget() {

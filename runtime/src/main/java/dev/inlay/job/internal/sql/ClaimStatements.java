@@ -31,7 +31,7 @@ final class ClaimStatements {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
-    /** Both kinds of parked queues. That of the scheduled jobs is between them. */
+    /** Both kinds of parked queues. Those of the scheduled jobs and of {@link StagedTasks} are between them. */
     private static final KeyRange PARKED = new KeyRange(
             QueueNames.PARKED_FOR_METHOD, KeyRange.of(QueueNames.PARKED).to());
 
@@ -129,8 +129,12 @@ final class ClaimStatements {
         return readable(session, claimed, rows::trigger, scope.stored(replicas.ownQueue()));
     }
 
-    List<String> parkedTargets(Session session) throws SQLException {
-        return replicas.queues(session, PARKED).stream()
+    List<String> unclaimedQueues(Session session) throws SQLException {
+        return replicas.queues(session, PARKED);
+    }
+
+    static List<String> parkedTargets(List<String> queues) {
+        return queues.stream()
                 .filter(queue -> QueueNames.placeOf(queue) == QueuedJob.Place.PARKED)
                 .map(QueueNames::targetOf)
                 .toList();

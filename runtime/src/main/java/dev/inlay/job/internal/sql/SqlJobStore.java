@@ -15,6 +15,7 @@ import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
@@ -39,6 +40,10 @@ public class SqlJobStore implements JobStore {
     private final Database database;
     private final Database renewals;
     private final JobWriter writes;
+
+    /** No other write can wait for a new task without a key, so its caller need not wait for claims and results either. */
+    private final JobWriter newTasks;
+
     private final JobReader reads;
     private final JobReader loads;
     private final JobStatements jobs;
@@ -46,6 +51,8 @@ public class SqlJobStore implements JobStore {
     private final ClaimStatements claims;
     private final FailedRows failedRows;
     private final FailedTriggerStore failed;
+    private final StagedTasks staged;
+    private final TaskInserts inserts;
 
     /** The abandoned queues whose return is waiting for the writer. */
     private final Set<String> returning = ConcurrentHashMap.newKeySet();
@@ -56,7 +63,8 @@ public class SqlJobStore implements JobStore {
     private volatile boolean hasOtherServer;
 
     /**
-     * Creates a store that holds at most two connections of the database at a time. The caller closes the pools.
+     * Creates a store that holds at most two connections of the database at a time, and one more to enqueue tasks. The
+     * caller closes the pools.
      *
      * @param renewals another pool to the same server, which gets only short statements. If it is the same database, as it must be for
      *     SQLite, renewals share the transactions of the other writes
@@ -71,6 +79,7 @@ public class SqlJobStore implements JobStore {
         this.database = database;
         this.renewals = renewals;
         this.writes = new JobWriter(database);
+        this.newTasks = scope.isPostgres() ? new JobWriter(database) : writes;
         this.reads = new JobReader(database);
         this.loads = loadsApart ? new JobReader(database) : reads;
         this.jobs = new JobStatements(scope);
@@ -78,6 +87,13 @@ public class SqlJobStore implements JobStore {
         this.claims = new ClaimStatements(scope, replicas);
         this.failedRows = new FailedRows(scope);
         this.failed = new SqlFailedTriggers(failedRows, writes, reads);
+        this.staged = new StagedTasks(scope, writes);
+        this.inserts = new TaskInserts(scope, reads, staged);
+    }
+
+    /** Only for PostgreSQL. */
+    public TaskInserts taskInserts() {
+        return inserts;
     }
 
     /** Whether several replicas can share the database. */
@@ -152,7 +168,13 @@ public class SqlJobStore implements JobStore {
     @Override
     public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
         Update insert = jobs.create(first, () -> isDue ? queueOfDue(first) : JobRows.SCHEDULED, data, overwrite);
-        return writes.update(insert, data == null ? 0 : data.getSerializedSize())
+        String name = first.job().getName();
+        boolean isNewTask = !overwrite
+                && !JobKeys.isActorTarget(first.target())
+                && TaskNames.methodOf(name) != null
+                && !TaskNames.hasKey(name);
+        return (isNewTask ? newTasks : writes)
+                .update(insert, data == null ? 0 : data.getSerializedSize())
                 .map(changed -> changed > 0);
     }
 
@@ -162,7 +184,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<QueuedJob> find(String key) {
-        return reads.read(session -> jobs.find(session, key));
+        return staged.afterPromotion(key, reads.read(session -> jobs.find(session, key)));
     }
 
     @Override
@@ -184,7 +206,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<NamedJob> get(String key) {
-        return reads.read(session -> jobs.get(session, key));
+        return staged.afterPromotion(key, reads.read(session -> jobs.get(session, key)));
     }
 
     @Override
@@ -194,7 +216,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Void> delete(String key) {
-        return writes.update(jobs.delete(key)).then();
+        return staged.afterPromotion(key, writes.update(jobs.delete(key))).then();
     }
 
     @Override
@@ -224,7 +246,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<String>> parkedTargets() {
-        return reads.read(claims::parkedTargets);
+        return reads.read(claims::unclaimedQueues).doOnNext(staged::recover).map(ClaimStatements::parkedTargets);
     }
 
     @Override
@@ -258,6 +280,6 @@ public class SqlJobStore implements JobStore {
 
     /** Rejects further reads and writes, and completes after those that are waiting. */
     public Mono<Void> drain() {
-        return Mono.when(writes.close(), reads.close(), loads.close());
+        return Mono.when(writes.close(), newTasks.close(), reads.close(), loads.close());
     }
 }

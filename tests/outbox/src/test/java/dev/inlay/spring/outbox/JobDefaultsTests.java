@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -13,6 +14,7 @@ import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.job.ScheduledJob;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayOutboxAutoConfiguration;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
@@ -28,6 +30,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -427,5 +431,35 @@ class JobDefaultsTests {
     private void reveal(String name) {
         assertThat(sql.update("UPDATE inlay_outbox SET app = 'shop' WHERE app = ?", name))
                 .isOne();
+    }
+
+    @Test
+    void a_task_starts_the_outbox_whatever_the_settings_for_jobs_say() {
+        withTasks("inlay.outbox.jobs=false").withBean(EarlyUser.class).run(context -> {
+            assertThat(tables()).contains("INLAY_OUTBOX");
+            rollBack(() -> {
+                enqueue(context);
+                assertThat(sql.queryForList("SELECT pubsub || message_key FROM inlay_outbox", String.class))
+                        .containsExactly("inlay:tasks");
+            });
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inlay.outbox.enabled", "inlay.outbox.create-tables"})
+    void a_task_that_cannot_wait_for_the_commit_is_refused_with_the_cure(String property) {
+        withTasks(VERSION_2, property + "=false")
+                .run(context -> assertThatThrownBy(() -> commit(() -> enqueue(context)))
+                        .hasMessageContaining(property + "=true"));
+    }
+
+    private static void enqueue(ApplicationContext context) {
+        jobs(context).enqueue(TaskTransactionTests.Mails.class, mails -> mails.send("any"));
+    }
+
+    private ApplicationContextRunner withTasks(String... properties) {
+        return withJdbc(properties)
+                .withConfiguration(AutoConfigurations.of(InlayMethodAutoConfiguration.class))
+                .withBean(TaskTransactionTests.Mails.class);
     }
 }

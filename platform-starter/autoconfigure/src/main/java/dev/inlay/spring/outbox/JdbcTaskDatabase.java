@@ -1,0 +1,46 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.internal.sql.Sql;
+import dev.inlay.spring.internal.sql.JdbcSql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import reactor.core.publisher.Mono;
+
+/** The transaction is that of the thread. */
+record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc) implements TaskDatabase {
+
+    JdbcTaskDatabase(JdbcDatabase database) {
+        this(database, new JdbcTemplate(database.dataSource()));
+    }
+
+    @Override
+    public Sql statements() {
+        return new JdbcSql(jdbc);
+    }
+
+    /** A pool that does not reveal the connection only causes more lookups. */
+    @Override
+    public Mono<Object> postgresConnection() {
+        return Mono.<Object>fromCallable(() -> jdbc.execute((Connection connection) ->
+                "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())
+                        ? DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class)
+                        : null));
+    }
+
+    @Override
+    public <T> Mono<T> await(Mono<T> work) {
+        return SideCalls.onCallerThread(work, "a call of enqueue");
+    }
+
+    @Override
+    public boolean isRouted() {
+        try {
+            return database.dataSource().isWrapperFor(AbstractRoutingDataSource.class);
+        } catch (SQLException unsupported) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.job.internal.JobChanges;
+import dev.inlay.job.internal.TaskSink;
+import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.scheduler.Job;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Mono;
+
+/** Makes background tasks part of the caller's transaction: in the table of jobs if that is in its database, else in the outbox. Thread-safe. */
+final class TaskTransactions implements TaskSink.Source, DatabaseService {
+
+    /** Looked up late, because a transaction manager may depend on a bean that uses jobs. */
+    private final Supplier<List<TaskDatabase>> databases;
+
+    private final JobChanges changes;
+    private final TaskOutbox outbox;
+    private final boolean hasJobsInPostgres;
+
+    TaskTransactions(
+            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInPostgres) {
+        this.databases = SingletonSupplier.of(
+                () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
+        this.changes = changes;
+        this.outbox = outbox;
+        this.hasJobsInPostgres = hasJobsInPostgres;
+    }
+
+    private static TaskDatabase forTasks(SqlDatabase database) {
+        return database instanceof JdbcDatabase jdbc
+                ? new JdbcTaskDatabase(jdbc)
+                : new R2dbcTaskDatabase((R2dbcDatabase) database);
+    }
+
+    @Override
+    public Mono<TaskSink> current() {
+        return CallerTransaction.choose(databases.get(), TaskDatabase::database, database -> false)
+                .<TaskSink>map(Sink::new)
+                .switchIfEmpty(
+                        Mono.defer(CallerTransaction::isInAny)
+                                .filter(isOpen -> isOpen)
+                                .flatMap(
+                                        isOpen -> Mono.error(
+                                                TaskOutbox.refusal(
+                                                        "the transaction is not one of a SQL database",
+                                                        "use a transaction manager that is a bean and has a DataSource or a ConnectionFactory"))));
+    }
+
+    private final class Sink implements TaskSink {
+
+        private final TaskDatabase caller;
+
+        Sink(TaskDatabase caller) {
+            this.caller = caller;
+        }
+
+        @Override
+        public Mono<Void> add(List<Job> tasks, Supplier<List<PublishRequest>> events) {
+            return changes.taskTable()
+                    .insert(caller, tasks)
+                    .switchIfEmpty(Mono.defer(() -> outbox.insert(caller, events.get())))
+                    .flatMap(caller.database()::afterCommit);
+        }
+
+        @Override
+        public boolean staysOnThread() {
+            return caller.database() instanceof JdbcDatabase;
+        }
+    }
+
+    /** The first tasks may come from an event loop, or from transactions that leave no connection to create the tables with. */
+    @Override
+    public Mono<Void> start() {
+        return Mono.fromRunnable(() -> {
+            if (changes.expectsTasks() && !databases.get().isEmpty() && !hasJobsInPostgres) {
+                outbox.prepare();
+            }
+        });
+    }
+
+    @Override
+    public Mono<Void> stop() {
+        return Mono.empty();
+    }
+}

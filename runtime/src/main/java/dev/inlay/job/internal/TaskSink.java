@@ -1,0 +1,26 @@
+package dev.inlay.job.internal;
+
+import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.scheduler.Job;
+import java.util.List;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+
+/** The transaction of a caller, which keeps background tasks until its commit. */
+public interface TaskSink {
+
+    /** Finds the transactions of callers. */
+    interface Source {
+
+        /** Empty if the subscriber is in no transaction. Stays on its thread. */
+        Mono<TaskSink> current();
+    }
+
+    /** @param events the same tasks in the form for an outbox */
+    Mono<Void> add(List<Job> tasks, Supplier<List<PublishRequest>> events);
+
+    /** Whether {@link #add} completes on the thread of its subscriber. */
+    default boolean staysOnThread() {
+        return true;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.inlay.job.internal.sql;
+
+import dev.inlay.internal.sql.Row;
+import dev.inlay.job.internal.TaskTable;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Finds out whether a connection of the application can insert into the table of jobs, with a query that succeeds in any database. The
+ * answer lasts as long as the connection: that keeps its database, and the name with the schema ignores the search path. Thread-safe.
+ */
+final class TableAccess {
+
+    private static final String QUERY = """
+            select c.oid::bigint, d.oid::bigint, format('%I.%I', n.nspname, c.relname),
+              extract(epoch from pg_postmaster_start_time())::text
+            from pg_class c join pg_namespace n on n.oid = c.relnamespace, pg_database d
+            where d.datname = current_database() and has_schema_privilege(n.oid, 'usage')
+              and has_table_privilege(c.oid, 'insert') and c.oid =""";
+
+    private final Mono<Place> own;
+    private final Map<Object, Optional<String>> names = Collections.synchronizedMap(new WeakHashMap<>());
+    private volatile @Nullable Place known;
+
+    /** @param server when the server has started, because its copies have the same ids */
+    private record Place(long table, long database, String name, String server) {
+
+        static Place of(Row row) {
+            return new Place(
+                    row.require(0, Long.class),
+                    row.require(1, Long.class),
+                    row.require(2, String.class),
+                    row.require(3, String.class));
+        }
+    }
+
+    TableAccess(JobScope scope, JobReader reads) {
+        this.own = reads.<Place>read(session -> session.queryFirst(QUERY + " to_regclass(?)", Place::of, scope.jobs()));
+    }
+
+    /** The name of the table for the caller's statements; empty if they do not reach it. */
+    Mono<String> nameFor(TaskTable.Caller caller) {
+        return caller.postgresConnection()
+                .flatMap(connection -> Mono.fromSupplier(() -> names.get(connection))
+                        .switchIfEmpty(Mono.defer(
+                                () -> lookUp(caller).singleOptional().doOnNext(name -> names.put(connection, name)))))
+                .flatMap(Mono::justOrEmpty);
+    }
+
+    private Mono<String> lookUp(TaskTable.Caller caller) {
+        Mono<Place> current = caller.await(own).doOnNext(place -> known = place);
+        return Mono.justOrEmpty(known)
+                .switchIfEmpty(current)
+                .flatMap(store -> caller.statements()
+                        .queryFirst(QUERY + " ?::bigint::oid", Place::of, store.table())
+                        // The server may have restarted or failed over since the store was asked.
+                        .filterWhen(found -> found.equals(store) ? Mono.just(true) : current.map(found::equals)))
+                .map(Place::name);
+    }
+}

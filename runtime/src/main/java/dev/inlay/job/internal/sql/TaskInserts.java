@@ -1,0 +1,121 @@
+package dev.inlay.job.internal.sql;
+
+import com.google.protobuf.Any;
+import dev.inlay.job.internal.TaskTable;
+import dev.inlay.job.internal.store.QueueNames;
+import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.job.internal.trigger.Trigger;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import reactor.core.publisher.Mono;
+
+/** Inserts tasks into the table of jobs on PostgreSQL, with one statement in a transaction of the application. Thread-safe. */
+public final class TaskInserts {
+
+    private static final String ROWS = """
+             select job_key, generation, 0, 0, queue, due_at, tick_at, created_at, definition, data
+            from unnest(?::text[], ?::bigint[], ?::text[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])
+              as task (job_key, generation, queue, due_at, tick_at, created_at, definition, data)""";
+
+    /** Cheaper for the driver and the planner than arrays. */
+    private static final String ONE_ROW = " values (?, ?, 0, 0, ?, ?, ?, ?, ?, ?)";
+
+    private final JobScope scope;
+    private final TableAccess access;
+    private final StagedTasks staged;
+
+    /** A task with its data. */
+    public record NewTask(Trigger first, Any data) {
+
+        private Destination destination() {
+            String name = first.job().getName();
+            String queue = first.progress().due().isAfter(first.progress().created())
+                    ? QueueNames.SCHEDULED
+                    : QueueNames.parked(
+                            JobKeys.methodTarget(first.target(), Objects.requireNonNull(TaskNames.methodOf(name))));
+            return new Destination(queue, TaskNames.hasKey(name));
+        }
+    }
+
+    private record Destination(String queue, boolean isStaged) {}
+
+    TaskInserts(JobScope scope, JobReader reads, StagedTasks staged) {
+        this.scope = scope;
+        this.access = new TableAccess(scope, reads);
+        this.staged = staged;
+    }
+
+    /**
+     * See {@link TaskTable#insert}.
+     *
+     * @param wake after the commit, gets each queue that has grown, with the earliest of the new due times
+     */
+    public Mono<Runnable> insert(TaskTable.Caller caller, List<NewTask> tasks, BiConsumer<String, Instant> wake) {
+        return access.nameFor(caller)
+                .flatMap(table -> {
+                    String insert = "insert into " + table + " (" + JobRows.ALL + ")";
+                    return tasks.size() == 1
+                            ? caller.statements().update(insert + ONE_ROW, row(tasks.get(0)))
+                            : caller.statements().update(insert + ROWS, columns(tasks));
+                })
+                .map(inserted -> afterCommit(tasks, wake));
+    }
+
+    private Object[] row(NewTask task) {
+        Trigger first = task.first();
+        Destination to = task.destination();
+        long due = Micros.of(first.progress().due());
+        long created = Micros.of(first.progress().created());
+        return new Object[] {
+            scope.stored(to.isStaged() ? StagedTasks.keyOf(first) : first.key()),
+            first.generation(),
+            scope.stored(to.isStaged() ? StagedTasks.QUEUE + to.queue() : to.queue()),
+            to.isStaged() ? created : due,
+            due,
+            created,
+            first.job().toByteArray(),
+            task.data().toByteArray()
+        };
+    }
+
+    private Object[] columns(List<NewTask> tasks) {
+        int size = tasks.size();
+        Object[][] columns = {
+            new String[size],
+            new Long[size],
+            new String[size],
+            new Long[size],
+            new Long[size],
+            new Long[size],
+            new byte[size][],
+            new byte[size][]
+        };
+        for (int index = 0; index < size; index++) {
+            Object[] row = row(tasks.get(index));
+            for (int column = 0; column < row.length; column++) {
+                columns[column][index] = row[column];
+            }
+        }
+        return columns;
+    }
+
+    /** The result does not refer to the tasks, so a transaction of any size needs little memory. */
+    private Runnable afterCommit(List<NewTask> tasks, BiConsumer<String, Instant> wake) {
+        Map<Destination, Instant> earliest = new LinkedHashMap<>();
+        tasks.forEach(task -> earliest.merge(
+                task.destination(), task.first().progress().due(), (one, other) -> one.isBefore(other) ? one : other));
+        return () -> earliest.forEach((to, due) -> {
+            if (to.isStaged()) {
+                staged.promote(to.queue(), () -> wake.accept(to.queue(), due));
+            } else {
+                wake.accept(to.queue(), due);
+            }
+        });
+    }
+}

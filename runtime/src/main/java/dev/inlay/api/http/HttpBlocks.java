@@ -23,6 +23,7 @@ final class HttpBlocks {
                 new CryptoEndpoints(backend),
                 new ActorEndpoints(backend),
                 new JobEndpoints(backend),
+                new JobControlEndpoints(backend),
                 new FailedTriggerEndpoints(backend),
                 new WorkflowEndpoints(backend),
                 new WorkflowSearchEndpoints(backend),

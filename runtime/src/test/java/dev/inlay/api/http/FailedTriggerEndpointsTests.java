@@ -7,6 +7,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
 import dev.inlay.RuntimeOptions;
 import dev.inlay.app.AppHealth;
+import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
 import dev.inlay.message.InvokeResponse;
@@ -14,6 +15,8 @@ import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.codec.http.HttpMethod;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +25,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.LoopResources;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-/** The routes for failed triggers, with an application whose jobs fail. */
+/** The routes for failed triggers, pauses and runs, with an application whose jobs fail. */
 class FailedTriggerEndpointsTests {
 
     private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
@@ -68,13 +73,18 @@ class FailedTriggerEndpointsTests {
     }
 
     private String send(HttpMethod verb, String rest) {
+        return call(verb, "failed-triggers" + rest);
+    }
+
+    private String call(HttpMethod verb, String path) {
         return Objects.requireNonNull(HttpClient.newConnection()
                 .remoteAddress(() -> api.addresses().get(0))
                 .request(verb)
-                .uri("/v1.0-alpha1/failed-triggers" + rest)
+                .uri("/v1.0-alpha1/" + path)
                 .responseContent()
                 .aggregate()
                 .asString()
+                .defaultIfEmpty("")
                 .block(LIMIT));
     }
 
@@ -107,5 +117,40 @@ class FailedTriggerEndpointsTests {
         clock.advanceTimeBy(Duration.ofMinutes(1));
 
         assertThat(requests).containsExactly("job/first");
+    }
+
+    @Test
+    void theRunsOfAJobAreListedUpToALimit() {
+        assertThat(call(HttpMethod.GET, "jobs/second/failed-runs?limit=1"))
+                .containsOnlyOnce("\"job\":\"second\"")
+                .contains("\"state\":\"FAILED\",\"attempt\":4", "\"startTime\":\"1970-01-01T00:00:13Z\"", "status 500");
+        assertThat(call(HttpMethod.GET, "jobs/(other)/runs")).contains("\"first\"", "\"second\"");
+        assertThat(call(HttpMethod.GET, "jobs/second/runs?limit=1001")).contains("ERR_BAD_REQUEST", "at most 1000");
+        assertThat(call(HttpMethod.GET, "jobs/-/methods")).isEqualTo("{\"methods\":[]}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "paused", "東京 *"})
+    void aJobOfAnyNameIsPausedResumedRunAndCancelled(String name) {
+        String job = "jobs/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
+        assertThat(call(HttpMethod.POST, job + "/pause")).contains("no job or job method");
+        jobs.schedule(name, JobOptions.after(Duration.ofDays(1)));
+        assertThat(call(HttpMethod.GET, job)).contains("dueTime");
+
+        assertThat(call(HttpMethod.POST, job + "/pause")).isEmpty();
+        assertThat(jobs.paused()).containsExactly(name);
+        assertThat(call(HttpMethod.GET, "jobs/-/paused")).matches("\\{\"paused\":\\[\".+\"]}");
+        assertThat(call(HttpMethod.GET, job + "/status"))
+                .endsWith("\"state\":\"PAUSED\",\"nextTime\":\"1970-01-02T00:01:00Z\",\"failedAttempts\":0}");
+        assertThat(call(HttpMethod.POST, job + "/resume")).isEmpty();
+        assertThat(call(HttpMethod.POST, job + "/run")).isEqualTo("{\"found\":true}");
+        clock.advanceTimeBy(Duration.ofMinutes(1));
+        assertThat(requests).hasSize(1);
+
+        jobs.schedule(name, JobOptions.after(Duration.ofDays(1)));
+        assertThat(call(HttpMethod.POST, job + "/cancel")).isEqualTo("{\"found\":true}");
+        assertThat(call(HttpMethod.POST, job + "/cancel")).isEqualTo("{\"found\":false}");
+        assertThat(call(HttpMethod.GET, job + "/status")).isEmpty();
     }
 }

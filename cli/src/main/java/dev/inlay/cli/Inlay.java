@@ -2,6 +2,7 @@ package dev.inlay.cli;
 
 import dev.inlay.cli.doctor.DoctorCommand;
 import dev.inlay.cli.explain.ExplainCommand;
+import dev.inlay.cli.jobs.JobsCommand;
 import dev.inlay.cli.kubernetes.AnnotateCommand;
 import dev.inlay.cli.kubernetes.ClusterDeployer;
 import dev.inlay.cli.kubernetes.ComponentsCommand;
@@ -194,6 +195,7 @@ public final class Inlay implements Runnable {
         subcommands.put(
                 "doctor", () -> new DoctorCommand(terminal, environment, workingDirectory, VersionCommand.version()));
         subcommands.put("explain", () -> new ExplainCommand(terminal));
+        subcommands.put("jobs", () -> new JobsCommand(terminal, environment, workingDirectory));
         subcommands.put("scheduler", () -> new SchedulerCommand(terminal, environment, workingDirectory));
         subcommands.put("workflow", () -> new WorkflowCommand(terminal, environment, workingDirectory));
         subcommands.put("components", () -> new ComponentsCommand(terminal, environment));

@@ -25,7 +25,7 @@ class CompletionCommandTests {
         assertThat(output.toString(StandardCharsets.UTF_8))
                 .contains(
                         "complete -F _complete_inlay",
-                        "run init status list stop restart invoke publish dashboard logs doctor explain scheduler workflow components configurations mtls annotate upgrade uninstall version build-info completion help",
+                        "run init status list stop restart invoke publish dashboard logs doctor explain jobs scheduler workflow components configurations mtls annotate upgrade uninstall version build-info completion help",
                         "--app-id",
                         "--run-file");
     }

@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.terminal.Json;
 import dev.inlay.cli.terminal.JsonReader;
 import java.math.BigDecimal;
@@ -101,13 +102,5 @@ final class Arguments {
             }
         }
         return tags;
-    }
-
-    /** For a value that becomes a segment of a path, where these would lead to another route. */
-    static String segment(String name, String text) throws UsageException {
-        if (text.isEmpty() || text.equals(".") || text.equals("..") || text.contains("/")) {
-            throw new UsageException(name + " is '" + text + "' (expected: not empty, not . or .., and without /)");
-        }
-        return text;
     }
 }

@@ -1,5 +1,7 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.Cells;
+import dev.inlay.cli.application.RefusedException;
 import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.Terminal;
 import java.util.EnumMap;

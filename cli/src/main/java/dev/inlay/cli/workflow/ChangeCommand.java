@@ -1,5 +1,7 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.UsageException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +54,7 @@ abstract class ChangeCommand extends Subcommand {
     private Action byIds(Change change) throws UsageException {
         Set<String> checked = new LinkedHashSet<>();
         for (String id : ids) {
-            checked.add(Arguments.segment("ID", id));
+            checked.add(JsonApi.segment("ID", id));
         }
         return client -> new BulkChange(terminal(), client, change, null, isDryRun).apply(new ArrayList<>(checked));
     }

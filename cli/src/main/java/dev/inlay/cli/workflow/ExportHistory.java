@@ -1,5 +1,8 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.JsonObject;
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.FileErrors;
 import dev.inlay.cli.terminal.Json;
@@ -31,7 +34,7 @@ final class ExportHistory extends Subcommand {
 
     @Override
     Action prepare() throws UsageException {
-        String checked = Arguments.segment("ID", id);
+        String checked = JsonApi.segment("ID", id);
         return client -> {
             JsonObject history = client.history(checked);
             int events = history.list("events").size();

@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.UsageException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,10 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.Cells;
+import dev.inlay.cli.application.Format;
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.JsonObject;
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.terminal.Json;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -22,7 +27,7 @@ final class GetWorkflow extends Subcommand {
 
     @Override
     Action prepare() throws UsageException {
-        String checked = Arguments.segment("ID", id);
+        String checked = JsonApi.segment("ID", id);
         return client -> {
             Workflow workflow = client.explain(checked);
             if (format.isTable()) {

@@ -1,5 +1,7 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.Cells;
+import dev.inlay.cli.application.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

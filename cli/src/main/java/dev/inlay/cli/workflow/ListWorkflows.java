@@ -1,5 +1,8 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.Cells;
+import dev.inlay.cli.application.Format;
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.Table;
 import java.time.Instant;

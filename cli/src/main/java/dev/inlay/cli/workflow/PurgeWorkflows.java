@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.UsageException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

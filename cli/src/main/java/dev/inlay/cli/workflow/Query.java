@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.JsonObject;
 import dev.inlay.cli.local.ApiConnection;
 import java.time.Instant;
 import java.util.ArrayList;

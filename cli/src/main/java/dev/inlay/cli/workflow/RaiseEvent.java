@@ -1,5 +1,8 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.RefusedException;
+import dev.inlay.cli.application.UsageException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,8 +27,8 @@ final class RaiseEvent extends Subcommand {
         if (slash < 0) {
             throw new UsageException("The argument is '" + target + "' (expected: ID/EVENT, such as order-7/approved)");
         }
-        String id = Arguments.segment("ID", target.substring(0, slash));
-        String event = Arguments.segment("EVENT", target.substring(slash + 1));
+        String id = JsonApi.segment("ID", target.substring(0, slash));
+        String event = JsonApi.segment("EVENT", target.substring(slash + 1));
         String payload = input == null ? "" : Arguments.payload("--input", input);
         return client -> {
             // A workflow that has ended would acknowledge the event, and drop it.

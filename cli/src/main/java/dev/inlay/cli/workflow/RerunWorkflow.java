@@ -1,5 +1,8 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.RefusedException;
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.local.FailedRequestException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,14 +38,14 @@ final class RerunWorkflow extends Subcommand {
 
     @Override
     Action prepare() throws UsageException {
-        String checked = Arguments.segment("ID", id);
+        String checked = JsonApi.segment("ID", id);
         if (eventId != null && eventId < 0) {
             throw new UsageException(
                     "--event-id is " + eventId + " (expected: an EVENTID from inlay workflow history)");
         }
         Map<String, Object> options = new LinkedHashMap<>();
         if (newId != null) {
-            options.put("newInstanceId", Arguments.segment("--new-instance-id", newId));
+            options.put("newInstanceId", JsonApi.segment("--new-instance-id", newId));
         }
         if (input != null) {
             options.put("input", Arguments.payload("--input", input));

@@ -1,5 +1,7 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.UsageException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,7 @@ final class RunWorkflow extends Subcommand {
         Map<String, Object> request = new LinkedHashMap<>();
         request.put("name", name);
         if (id != null) {
-            request.put("instanceId", Arguments.segment("--instance-id", id));
+            request.put("instanceId", JsonApi.segment("--instance-id", id));
         }
         if (input != null) {
             request.put("input", Arguments.payload("--input", input));

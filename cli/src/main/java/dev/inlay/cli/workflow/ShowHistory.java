@@ -1,5 +1,8 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.Format;
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.UsageException;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -22,7 +25,7 @@ final class ShowHistory extends Subcommand {
 
     @Override
     Action prepare() throws UsageException {
-        String checked = Arguments.segment("ID", id);
+        String checked = JsonApi.segment("ID", id);
         return client -> {
             List<Map<String, Object>> rows = HistoryRows.of(
                     client.history(checked).objects("events"),

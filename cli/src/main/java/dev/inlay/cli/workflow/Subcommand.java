@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.Terminal;
 import java.nio.file.Path;
@@ -31,17 +32,18 @@ abstract class Subcommand implements Callable<Integer> {
     abstract Action prepare() throws UsageException;
 
     final Terminal terminal() {
-        return parent.terminal;
+        return parent.terminal();
     }
 
     final Path workingDirectory() {
-        return parent.workingDirectory;
+        return parent.workingDirectory();
     }
 
     @Override
     public final Integer call() {
         try {
-            return parent.execute(prepare());
+            Action action = prepare();
+            return parent.execute((api, id, namespace) -> action.run(new WorkflowClient(api, id, namespace)));
         } catch (UsageException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }

@@ -1,5 +1,6 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.UsageException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,5 +1,7 @@
 package dev.inlay.cli.workflow;
 
+import dev.inlay.cli.application.Cells;
+import dev.inlay.cli.application.JsonObject;
 import java.time.Instant;
 
 /** A workflow instance as the API describes it. A result of a search has no payloads, failure or stall. */

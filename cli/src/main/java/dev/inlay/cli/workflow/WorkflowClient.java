@@ -2,13 +2,13 @@ package dev.inlay.cli.workflow;
 
 import static dev.inlay.cli.local.ApiConnection.encode;
 
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.JsonObject;
+import dev.inlay.cli.application.RefusedException;
 import dev.inlay.cli.local.ApiConnection;
 import dev.inlay.cli.local.ApiResponse;
 import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.Json;
-import dev.inlay.cli.terminal.JsonReader;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,26 +22,21 @@ final class WorkflowClient {
     private static final String INSTANCES = SEARCH + "/inlay/instances";
     private static final int PAGE_SIZE = 1_000;
 
-    /** A runtime waits 30 seconds for a worker or its store, and a forced purge does so several times. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
     /** @param nextPageToken empty if there are no more */
     record Results(List<Workflow> workflows, String nextPageToken) {}
 
-    private final ApiConnection api;
+    private final JsonApi api;
     private final String appId;
     private final String namespace;
 
     WorkflowClient(ApiConnection api, String appId, String namespace) {
-        this.api = api;
+        this.api = new JsonApi(
+                api,
+                appId,
+                "workflows (expected: Inlay of this version, and API rules that allow /" + SEARCH
+                        + "). For Dapr's sidecar use dapr workflow");
         this.appId = appId;
         this.namespace = namespace;
-    }
-
-    /** Asks a runtime for its app id. Empty if it does not tell, as when its API rules deny the metadata. */
-    static Optional<String> appIdOf(ApiConnection api) throws FailedRequestException {
-        ApiResponse response = api.send("GET", "v1.0/metadata", "application/json", new byte[0], TIMEOUT);
-        return Optional.of(Cells.printable(json(response).text("id"))).filter(id -> !id.isEmpty());
     }
 
     String appId() {
@@ -67,7 +62,7 @@ final class WorkflowClient {
             if (!token.isEmpty()) {
                 parameters.add("pageToken=" + encode(token));
             }
-            JsonObject page = parse(send("GET", SEARCH + "?" + String.join("&", parameters), ""));
+            JsonObject page = api.parse(api.send("GET", SEARCH + "?" + String.join("&", parameters), ""));
             page.objects("instances").stream()
                     .map(Workflow::new)
                     .forEach(workflow -> found.putIfAbsent(workflow.id(), workflow));
@@ -96,70 +91,28 @@ final class WorkflowClient {
 
     /** Returns the id of the new workflow. */
     String start(Map<String, Object> request) throws FailedRequestException {
-        return parse(send("POST", INSTANCES, Json.write(request))).text("instanceId");
+        return api.parse(api.send("POST", INSTANCES, Json.write(request))).text("instanceId");
     }
 
     /** @param operation the last segment of its route */
     JsonObject change(String id, String operation, Map<String, Object> request) throws FailedRequestException {
-        return parse(send("POST", INSTANCES + "/" + encode(id) + "/" + operation, Json.write(request)));
+        return api.parse(api.send("POST", INSTANCES + "/" + encode(id) + "/" + operation, Json.write(request)));
     }
 
     /** @param payload empty for none */
     void raise(String id, String event, String payload) throws FailedRequestException {
-        check(send("POST", "v1.0/workflows/dapr/" + encode(id) + "/raiseEvent/" + encode(event), payload));
+        api.check(api.send("POST", "v1.0/workflows/dapr/" + encode(id) + "/raiseEvent/" + encode(event), payload));
     }
 
     private Optional<JsonObject> read(String path) throws FailedRequestException {
-        ApiResponse response = send("GET", path, "");
-        return response.statusCode() == 404 && json(response).has("errorCode")
+        ApiResponse response = api.send("GET", path, "");
+        return response.statusCode() == 404 && JsonApi.json(response).has("errorCode")
                 ? Optional.empty()
-                : Optional.of(parse(response));
+                : Optional.of(api.parse(response));
     }
 
     private RefusedException notFound(String id) {
         return new RefusedException("The application " + appId + " has no workflow with the id '" + id
                 + "' (expected: an id from inlay workflow list)");
-    }
-
-    private ApiResponse send(String verb, String path, String body) throws FailedRequestException {
-        return api.send(verb, path, "application/json", body.getBytes(StandardCharsets.UTF_8), TIMEOUT);
-    }
-
-    private static JsonObject json(ApiResponse response) {
-        return new JsonObject(JsonReader.readObject(response.body()));
-    }
-
-    private JsonObject parse(ApiResponse response) throws FailedRequestException {
-        check(response);
-        JsonObject json = json(response);
-        if (response.statusCode() != 204 && json.fields().isEmpty()) {
-            throw new FailedRequestException("The response of " + appId
-                    + " is no JSON object (expected: Inlay's runtime on the port of its API)");
-        }
-        return json;
-    }
-
-    private void check(ApiResponse response) throws FailedRequestException {
-        int status = response.statusCode();
-        if (status / 100 == 2) {
-            return;
-        }
-        JsonObject error = json(response);
-        String code = error.text("errorCode");
-        if (status == 401) {
-            throw new FailedRequestException(
-                    "The API of " + appId + " needs its token (expected: the token in the variable DAPR_API_TOKEN)");
-        } else if ((status == 404 && code.isEmpty()) || code.equals("ERR_DIRECT_INVOKE")) {
-            // Dapr's sidecar takes an unknown route for a service invocation.
-            throw new FailedRequestException("The runtime of " + appId + " lacks Inlay's routes for workflows"
-                    + " (expected: Inlay of this version, and API rules that allow /" + SEARCH + ")."
-                    + " For Dapr's sidecar use dapr workflow");
-        }
-        String message = Cells.printable(
-                code.isEmpty()
-                        ? "status " + status + ": "
-                                + Cells.shortened(response.body().strip())
-                        : code + ": " + error.text("message"));
-        throw status < 500 ? new RefusedException(message) : new FailedRequestException(message);
     }
 }

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the cases in {@code workflow-command-lines} against a scripted API. Each line of their part {@code api} is a request that must be
+ * Runs the cases in {@code workflow-command-lines} and {@code jobs-command-lines}
+ * against a scripted API. Each line of their part {@code api} is a request that must be
  * made, and its response: {@code VERB PATH [BODY] => STATUS [BODY]}. {@code ~} stands for the path of the instances.
  */
 @SuppressWarnings("NullAway.Init")
@@ -99,7 +100,11 @@ class WorkflowCommandTests {
     }
 
     private CommandLineCase script(String name) {
-        CommandLineCase aCase = CommandLineCase.read(FOLDER, name, text -> text);
+        return script(FOLDER, name);
+    }
+
+    private CommandLineCase script(String folder, String name) {
+        CommandLineCase aCase = CommandLineCase.read(folder, name, text -> text);
         aCase.optional("api")
                 .lines()
                 .map(line -> line.split(" => ", 2))
@@ -118,7 +123,20 @@ class WorkflowCommandTests {
     @ParameterizedTest
     @MethodSource("cases")
     void aCommandLineMakesTheExpectedRequestsAndOutput(String name) {
-        CommandLineCase aCase = script(name);
+        check(script(name));
+    }
+
+    static Stream<String> casesOfJobs() {
+        return CommandLineCase.names("jobs-command-lines");
+    }
+
+    @ParameterizedTest
+    @MethodSource("casesOfJobs")
+    void aCommandForJobsMakesTheExpectedRequestsAndOutput(String name) {
+        check(script("jobs-command-lines", name));
+    }
+
+    private void check(CommandLineCase aCase) {
 
         Result result = aCase.run(environment(), directory);
 

@@ -1,4 +1,4 @@
-package dev.inlay.cli.workflow;
+package dev.inlay.cli.application;
 
 import dev.inlay.cli.terminal.OutputFormat;
 import dev.inlay.cli.terminal.Terminal;
@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /** The output formats with Dapr's names, of which one is a keyword. */
-enum Format {
+public enum Format {
     SHORT,
     WIDE,
     JSON,
     YAML;
 
-    boolean isTable() {
+    public boolean isTable() {
         return this == SHORT || this == WIDE;
     }
 
     /** @param columns of a table: their names, and their keys in the objects */
-    void print(Terminal terminal, Map<String, String> columns, List<Map<String, Object>> objects) {
+    public void print(Terminal terminal, Map<String, String> columns, List<Map<String, Object>> objects) {
         if (isTable()) {
             OutputFormat.table.print(
                     terminal,

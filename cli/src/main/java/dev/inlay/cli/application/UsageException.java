@@ -1,11 +1,11 @@
-package dev.inlay.cli.workflow;
+package dev.inlay.cli.application;
 
 /** The command line is invalid. The message is for the user. */
-final class UsageException extends Exception {
+public final class UsageException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    UsageException(String message) {
+    public UsageException(String message) {
         super(message);
     }
 }

@@ -1,4 +1,4 @@
-package dev.inlay.cli.workflow;
+package dev.inlay.cli.application;
 
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.Map;
 
 /** An object in a response. Fields that are absent have an empty value, as in the JSON mapping of protobuf. */
-record JsonObject(Map<?, ?> fields) {
+public record JsonObject(Map<?, ?> fields) {
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return fields.get(name) != null;
     }
 
-    String text(String name) {
+    public String text(String name) {
         Object value = fields.get(name);
         return value == null ? "" : value.toString();
     }
 
-    int number(String name) {
+    public int number(String name) {
         return fields.get(name) instanceof Number number ? number.intValue() : 0;
     }
 
-    Instant time(String name) {
+    public Instant time(String name) {
         try {
             return Instant.parse(text(name));
         } catch (DateTimeParseException e) {
@@ -29,15 +29,15 @@ record JsonObject(Map<?, ?> fields) {
         }
     }
 
-    JsonObject object(String name) {
+    public JsonObject object(String name) {
         return new JsonObject(fields.get(name) instanceof Map<?, ?> object ? object : Map.of());
     }
 
-    List<?> list(String name) {
+    public List<?> list(String name) {
         return fields.get(name) instanceof List<?> list ? list : List.of();
     }
 
-    List<JsonObject> objects(String name) {
+    public List<JsonObject> objects(String name) {
         return list(name).stream()
                 .map(element -> new JsonObject(element instanceof Map<?, ?> object ? object : Map.of()))
                 .toList();

@@ -1,0 +1,241 @@
+package dev.inlay.cli.jobs;
+
+import dev.inlay.cli.application.ApplicationCommand;
+import dev.inlay.cli.application.Cells;
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.JsonObject;
+import dev.inlay.cli.application.RefusedException;
+import dev.inlay.cli.application.UsageException;
+import dev.inlay.cli.local.ApiConnection;
+import dev.inlay.cli.local.FailedRequestException;
+import dev.inlay.cli.terminal.Terminal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code inlay jobs}. */
+@Command(name = "jobs", description = "Shows and controls the jobs and tasks of an application.")
+public final class JobsCommand extends ApplicationCommand {
+
+    private static final String JOBS = "v1.0-alpha1/jobs";
+    private static final String FAILED = "v1.0-alpha1/failed-triggers";
+    private static final String ROUTES =
+            "jobs (expected: Inlay of this version, and API rules that allow /" + JOBS + " and /" + FAILED + ")";
+    private static final String JOB = "A job or task.";
+    private static final String ANY = "A job method, job or task.";
+    private static final String ID = "An id from inlay jobs failed, or all.";
+    private static final String LIMIT = "The most to show. Default: ${DEFAULT-VALUE}.";
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it before any method is called
+    private CommandSpec spec;
+
+    private interface Reader {
+        void read(JsonObject response) throws FailedRequestException;
+    }
+
+    public JobsCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {
+        super(terminal, environment, workingDirectory);
+    }
+
+    @Command(name = "list", description = "Lists the jobs, without the background tasks.")
+    int list(@Mixin JobOutput output) {
+        return call(
+                "GET",
+                JOBS,
+                found -> output.print(
+                        terminal(),
+                        found.objects("jobs"),
+                        "NAME=name",
+                        "SCHEDULE=schedule",
+                        "DUE TIME=dueTime",
+                        "NEXT=nextTime"));
+    }
+
+    @Command(name = "methods", description = "Lists the job methods with their backlogs.")
+    int methods(@Mixin JobOutput output) {
+        return call(
+                "GET",
+                JOBS + "/-/methods",
+                found -> output.print(
+                        terminal(),
+                        found.objects("methods"),
+                        "NAME=name",
+                        "PAUSED=paused",
+                        "BACKLOG=backlog",
+                        "RUNNING=running",
+                        "LAST SUCCESS=lastSuccessTime"));
+    }
+
+    @Command(name = "status", description = "Shows the state and the next due time of a job or task.")
+    int status(@Parameters(paramLabel = "NAME", description = JOB) String name, @Mixin JobOutput output) {
+        return call("GET", job(name, "status"), found -> {
+            require(found.has("state"), missing(name));
+            output.print(
+                    terminal(),
+                    List.of(found),
+                    "NAME=name",
+                    "METHOD=method",
+                    "STATE=state",
+                    "NEXT=nextTime",
+                    "FAILED ATTEMPTS=failedAttempts");
+        });
+    }
+
+    @Command(name = "runs", description = "Lists the latest runs.")
+    int runs(
+            @Parameters(paramLabel = "NAME", description = ANY) String name,
+            @Option(names = "--failed", description = "Only those that have failed or were lost.") boolean onlyFailed,
+            @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = LIMIT) int limit,
+            @Mixin JobOutput output) {
+        return call(
+                "GET",
+                job(name, onlyFailed ? "failed-runs" : "runs") + "?limit=" + limit,
+                found -> output.print(
+                        terminal(),
+                        found.objects("runs"),
+                        "JOB=job",
+                        "STATE=state",
+                        "ATTEMPT=attempt",
+                        "STARTED=startTime",
+                        "DURATION=durationMillis",
+                        "INSTANCE=instance",
+                        "PROGRESS=progress",
+                        "FAILURE=failure"));
+    }
+
+    @Command(name = "pause", description = "Pauses a job, or all jobs of a method, on all instances.")
+    int pause(@Parameters(paramLabel = "NAME", description = ANY) String name) {
+        return call("POST", job(name, "pause"), done -> succeed("Paused '" + name + "'"));
+    }
+
+    @Command(name = "resume", description = "Ends a pause.")
+    int resume(@Parameters(paramLabel = "NAME", description = ANY) String name) {
+        return call("POST", job(name, "resume"), done -> succeed("Resumed '" + name + "'"));
+    }
+
+    @Command(name = "paused", description = "Lists what is paused.")
+    int paused(@Mixin JobOutput output) {
+        return call(
+                "GET",
+                JOBS + "/-/paused",
+                found -> output.print(
+                        terminal(),
+                        found.list("paused").stream()
+                                .map(name -> new JsonObject(Map.of("name", name)))
+                                .toList(),
+                        "NAME=name"));
+    }
+
+    @Command(name = "run", description = "Makes a job or task due now.")
+    int runNow(@Parameters(paramLabel = "NAME", description = JOB) String name) {
+        return call("POST", job(name, "run"), result -> {
+            require(Boolean.parseBoolean(result.text("found")), missing(name));
+            succeed("'" + name + "' is due now");
+        });
+    }
+
+    @Command(name = "cancel", description = "Interrupts a run, and deletes a job that does not repeat.")
+    int cancel(@Parameters(paramLabel = "NAME", description = JOB) String name) {
+        return call("POST", job(name, "cancel"), result -> {
+            require(
+                    Boolean.parseBoolean(result.text("found")),
+                    "Nothing to cancel for '" + name + "' (expected: a task, or a job that is running or due once)");
+            succeed("Cancelled '" + name + "'");
+        });
+    }
+
+    @Command(name = "failed", description = "Lists the triggers whose attempts are used up.")
+    int failed(
+            @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = LIMIT) int limit,
+            @Mixin JobOutput output) {
+        return call("GET", FAILED + "?limit=" + limit, found -> {
+            List<JsonObject> shown = found.objects("triggers");
+            output.print(
+                    terminal(),
+                    shown,
+                    "ID=id",
+                    "NAME=name",
+                    "ACTOR TYPE=actorType",
+                    "ACTOR ID=actorId",
+                    "FAILED=failedTime",
+                    "ATTEMPTS=attempts",
+                    "REASON=reason");
+            if (found.number("total") > shown.size()) {
+                terminal()
+                        .warning(
+                                "Showing " + shown.size() + " of " + found.number("total") + " (to see more: --limit)");
+            }
+        });
+    }
+
+    @Command(name = "retry", description = "Runs failed triggers again.")
+    int retry(@Parameters(paramLabel = "ID", description = ID) String id) {
+        return changeFailed("POST", id, "retried");
+    }
+
+    @Command(name = "discard", description = "Deletes failed triggers.")
+    int discard(@Parameters(paramLabel = "ID", description = ID) String id) {
+        return changeFailed("DELETE", id, "discarded");
+    }
+
+    private int changeFailed(String verb, String id, String effect) {
+        boolean isAll = id.equals("all");
+        return call(verb, isAll ? FAILED : FAILED + "/" + segment("ID", id), result -> {
+            require(
+                    isAll || result.number("triggers") > 0,
+                    "No failed trigger has the id '" + id + "' (expected: an id from inlay jobs failed)");
+            succeed("Failed triggers " + effect + ": " + result.number("triggers"));
+        });
+    }
+
+    private String job(String name, String operation) {
+        return JOBS + "/" + segment("NAME", name) + "/" + operation;
+    }
+
+    private String segment(String label, String text) {
+        try {
+            return ApiConnection.encode(JsonApi.segment(label, text));
+        } catch (UsageException e) {
+            throw invalid(e);
+        }
+    }
+
+    private int call(String verb, String path, Reader reader) {
+        try {
+            return execute((connection, id, namespace) -> {
+                JsonApi api = new JsonApi(connection, id, ROUTES);
+                reader.read(api.parse(api.send(verb, path, "")));
+                return 0;
+            });
+        } catch (UsageException e) {
+            throw invalid(e);
+        }
+    }
+
+    private ParameterException invalid(UsageException cause) {
+        return new ParameterException(spec.commandLine(), Cells.printable(String.valueOf(cause.getMessage())), cause);
+    }
+
+    private static String missing(String name) {
+        return "There is no job or task '" + name
+                + "' (expected: a name from inlay jobs list, or a task that has not ended)";
+    }
+
+    private static void require(boolean condition, String otherwise) throws RefusedException {
+        if (!condition) {
+            throw new RefusedException(Cells.printable(otherwise));
+        }
+    }
+
+    private void succeed(String message) {
+        terminal().success(Cells.printable(message));
+    }
+}

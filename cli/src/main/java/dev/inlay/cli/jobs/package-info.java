@@ -1,0 +1,5 @@
+/** {@code inlay jobs}. */
+@NullMarked
+package dev.inlay.cli.jobs;
+
+import org.jspecify.annotations.NullMarked;

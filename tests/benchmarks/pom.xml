@@ -72,6 +72,16 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>16.7.1</version>
+    </dependency>
+    <!-- Only the JVMs of the benchmarks of jobs get it, because it changes the auto-configuration: see the profile bench. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+    </dependency>
     <!-- These two only make Maven build them first. Their classes must not be on the class path. -->
     <dependency>
       <groupId>dev.inlay</groupId>
@@ -112,6 +122,10 @@
           <systemPropertyVariables>
             <benchmark.repository>${maven.multiModuleProjectDirectory}</benchmark.repository>
           </systemPropertyVariables>
+          <classpathDependencyExcludes>
+            <exclude>org.springframework:spring-jdbc</exclude>
+            <exclude>org.springframework:spring-tx</exclude>
+          </classpathDependencyExcludes>
         </configuration>
       </plugin>
     </plugins>
@@ -195,6 +209,31 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <id>jdbc</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/jdbc</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-jdbc</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-tx</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.zaxxer</groupId>
+                      <artifactId>HikariCP</artifactId>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
               <!-- The libraries of DBOS that this module lacks or has in an older version. -->
               <execution>
                 <id>dbos</id>
@@ -253,6 +292,16 @@
                   </systemPropertyVariables>
                   <!-- The default would restrict the JVM to the first compiler tier. -->
                   <optimizedLaunch>false</optimizedLaunch>
+                  <excludes>
+                    <exclude>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-jdbc</artifactId>
+                    </exclude>
+                    <exclude>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-tx</artifactId>
+                    </exclude>
+                  </excludes>
                 </configuration>
               </execution>
             </executions>

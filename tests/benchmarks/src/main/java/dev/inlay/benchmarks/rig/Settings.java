@@ -108,7 +108,8 @@ public record Settings(
         return path;
     }
 
-    private static int number(Map<String, String> environment, String name, int defaultValue) {
+    /** Reads a variable that is a positive number. */
+    public static int number(Map<String, String> environment, String name, int defaultValue) {
         String text = environment.getOrDefault(name, "");
         if (text.isBlank()) {
             return defaultValue;

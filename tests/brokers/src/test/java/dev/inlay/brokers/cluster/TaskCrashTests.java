@@ -1,0 +1,121 @@
+package dev.inlay.brokers.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.inlay.brokers.PostgresServer;
+import dev.inlay.testkit.process.ChildProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Three processes of {@link TaskWorker} on PostgreSQL. */
+class TaskCrashTests {
+
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private final List<ChildProcess> workers = new ArrayList<>();
+
+    private record Event(String kind, int id, Instant at) {}
+
+    @Test
+    void noTaskIsLostAndTheLimitsHoldWhenAnInstanceIsKilled(@TempDir Path folder) throws Exception {
+        try (PostgresServer postgres = PostgresServer.start()) {
+            new JdbcTemplate(postgres.database("postgres")).execute("create table ready ()");
+            try {
+                IntStream.range(0, 3).forEach(index -> workers.add(start(postgres, folder, index)));
+                workers.forEach(worker -> worker.awaitReady(
+                        () -> !events(List.of(worker), "enqueued").isEmpty()));
+                ChildProcess victim = await().atMost(LIMIT)
+                        .until(
+                                () -> workers.stream()
+                                        .filter(worker -> running(worker) > 0)
+                                        .findAny(),
+                                Optional::isPresent)
+                        .orElseThrow();
+                victim.handle().destroyForcibly();
+                assertThat(victim.handle().onExit()).succeedsWithin(LIMIT);
+                Instant killed = Instant.now();
+                assertThat(done()).as("done at the kill").isLessThan(3_000);
+
+                await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(done())
+                        .isEqualTo(3_000));
+
+                assertConcurrency(Collections.nCopies(running(victim), new Event("left", 0, killed)));
+                assertRate();
+            } finally {
+                workers.forEach(worker -> worker.handle().destroyForcibly());
+                workers.forEach(ChildProcess::close);
+            }
+        }
+    }
+
+    private static ChildProcess start(PostgresServer postgres, Path folder, int index) {
+        List<String> command = ChildProcess.javaCommand(
+                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dworker=" + index),
+                TaskWorker.class,
+                "--spring.application.name=tasks",
+                "--spring.main.web-application-type=none",
+                "--spring.datasource.url=" + postgres.jdbcUrl("postgres"),
+                "--inlay.cluster.store=postgresql",
+                "--inlay.host-address=127.0.0.1",
+                "--spring.main.keep-alive=true");
+        return ChildProcess.start(command, Map.of("HOME", folder.toString()), folder.resolve(index + ".log"));
+    }
+
+    private static List<Event> events(List<ChildProcess> processes, String kind) {
+        return processes.stream()
+                .flatMap(process -> process.lines().stream())
+                .filter(line -> line.startsWith("task " + kind) && line.endsWith("Z"))
+                .map(line -> line.split(" ", -1))
+                .map(words -> new Event(kind, Integer.parseInt(words[2]), Instant.parse(words[3])))
+                .sorted(Comparator.comparing(Event::at))
+                .toList();
+    }
+
+    private static int running(ChildProcess worker) {
+        return events(List.of(worker), "entered").size()
+                - events(List.of(worker), "left").size();
+    }
+
+    private long done() {
+        return events(workers, "done").stream().map(Event::id).distinct().count();
+    }
+
+    private void assertConcurrency(List<Event> endedByTheKill) {
+        List<Event> all = new ArrayList<>(endedByTheKill);
+        all.addAll(events(workers, "left"));
+        all.addAll(events(workers, "entered"));
+        all.sort(Comparator.comparing(Event::at));
+        int running = 0;
+        int most = 0;
+        for (Event event : all) {
+            running += event.kind().equals("entered") ? 1 : -1;
+            most = Math.max(most, running);
+        }
+        assertThat(most).isEqualTo(TaskWorker.CONCURRENCY);
+    }
+
+    /** A busy machine can delay a start after its turn, which brings it closer to the later ones. */
+    private void assertRate() {
+        List<Event> starts = events(workers, "paced");
+        int inSixSeconds = 6 * TaskWorker.RATE;
+        assertThat(starts).hasSizeGreaterThan(inSixSeconds);
+        for (int last = inSixSeconds; last < starts.size(); last++) {
+            assertThat(Duration.between(
+                            starts.get(last - inSixSeconds).at(),
+                            starts.get(last).at()))
+                    .isGreaterThan(Duration.ofSeconds(4));
+        }
+    }
+}

@@ -72,8 +72,13 @@ final class PostgresClusterStore implements ClusterStore {
     private static final String REPLACE_DOCUMENT =
             "update %1$sdocuments set content = $2 where name = $1 and content = $3";
 
-    /** An instance that is paused or cut off in a transaction would keep its rows locked, and with them those who take over its work. */
-    private static final Map<String, String> SETTINGS = Map.of("idle_in_transaction_session_timeout", "3s");
+    /**
+     * An instance that is paused or cut off in a transaction would keep its rows locked, and with them those who take over its work.
+     *
+     * <p>The table of jobs is often almost empty, and a plan from that time would read a whole backlog for each job.
+     */
+    private static final Map<String, String> SETTINGS =
+            Map.of("idle_in_transaction_session_timeout", "3s", "enable_seqscan", "off", "jit", "off");
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 

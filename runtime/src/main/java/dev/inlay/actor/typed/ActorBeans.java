@@ -13,6 +13,8 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.BackgroundMethod;
+import dev.inlay.internal.call.ReminderMethods;
+import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.message.InvokeRequest;
@@ -98,16 +100,20 @@ public final class ActorBeans implements ActorHost {
         this.client = client;
         this.codec = new GuardedCodec(codec);
         this.responses = new Responses(this.codec);
-        for (ActorClass type : types) {
-            for (ActorMethod method : type.reminders().methods().values()) {
-                reminders.computeIfAbsent(method, absent -> dependencies.reminder(type.type(), method.declared()));
+        StoredContext stored = StoredContext.NONE;
+        if (dependencies instanceof ReminderMethods background) {
+            stored = background.storedContext();
+            for (ActorClass type : types) {
+                for (ActorMethod method : type.reminders().methods().values()) {
+                    reminders.computeIfAbsent(method, absent -> background.reminder(type.type(), method.declared()));
+                }
             }
         }
         this.environment = new Activation.Environment(
                 client,
                 new MethodRunner(blocking, dependencies, reminders::get),
                 dependencies,
-                new ActorMessaging(clients, dependencies.storedContext()));
+                new ActorMessaging(clients, stored));
     }
 
     private ActorClass type(ActorKey actor) {

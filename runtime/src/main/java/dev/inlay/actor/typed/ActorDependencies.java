@@ -3,9 +3,6 @@ package dev.inlay.actor.typed;
 import dev.inlay.actor.ActorMethodException;
 import dev.inlay.actor.FailureStatus;
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.internal.call.BackgroundMethod;
-import dev.inlay.internal.call.StoredContext;
-import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -38,16 +35,6 @@ public interface ActorDependencies {
      */
     default Mono<Object> intercept(Mono<Object> call, boolean isReactive) {
         return call;
-    }
-
-    /** What reminders keep of the context in which they are created. */
-    default StoredContext storedContext() {
-        return StoredContext.NONE;
-    }
-
-    /** Asked once for each reminder method. Null to call it as any other method. */
-    default @Nullable BackgroundMethod reminder(Class<?> actor, Method method) {
-        return null;
     }
 
     /** The HTTP status that an exception of an actor declares; null for none. */

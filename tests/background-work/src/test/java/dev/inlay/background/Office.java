@@ -76,7 +76,6 @@ class Office {
                         "HOME=" + home,
                         "inlay.outbox.enabled=false",
                         "inlay.components.pubsub.type=pubsub.in-memory",
-                        "inlay.components.pubsub.metadata.deliveryConcurrency=100",
                         "inlay.components.statestore.type=state.in-memory",
                         "inlay.components.statestore.metadata.actorStateStore=true");
         for (String method : Work.METHODS) {

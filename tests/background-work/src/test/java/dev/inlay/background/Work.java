@@ -33,7 +33,9 @@ public abstract class Work {
             "validated");
 
     @Job("plain-*")
-    @Topic(name = "plain", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "plain",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("plain")
     @Reminder
     public void plain(String id) {
@@ -41,7 +43,9 @@ public abstract class Work {
     }
 
     @Job("transactional-*")
-    @Topic(name = "transactional", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "transactional",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("transactional")
     @Reminder
     @Transactional
@@ -50,7 +54,9 @@ public abstract class Work {
     }
 
     @Job("async-*")
-    @Topic(name = "async", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "async",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("async")
     @Reminder
     @Async("mail")
@@ -60,7 +66,9 @@ public abstract class Work {
     }
 
     @Job("asyncFuture-*")
-    @Topic(name = "asyncFuture", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "asyncFuture",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("asyncfuture")
     @Reminder
     @Async("mail")
@@ -70,7 +78,9 @@ public abstract class Work {
     }
 
     @Job("future-*")
-    @Topic(name = "future", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "future",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("future")
     @Reminder
     public CompletableFuture<Void> future(String id) {
@@ -78,7 +88,9 @@ public abstract class Work {
     }
 
     @Job("mono-*")
-    @Topic(name = "mono", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "mono",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("mono")
     @Reminder
     public Mono<Void> mono(String id) {
@@ -86,7 +98,9 @@ public abstract class Work {
     }
 
     @Job("retried-*")
-    @Topic(name = "retried", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "retried",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("retried")
     @Reminder
     @Retryable(backoff = @Backoff(1))
@@ -96,7 +110,9 @@ public abstract class Work {
     }
 
     @Job("cached-*")
-    @Topic(name = "cached", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "cached",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("cached")
     @Reminder
     @Cacheable("results")
@@ -107,7 +123,9 @@ public abstract class Work {
     }
 
     @Job("secured-*")
-    @Topic(name = "secured", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "secured",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("secured")
     @Reminder
     @PreAuthorize("hasRole('ADMIN')")
@@ -116,7 +134,9 @@ public abstract class Work {
     }
 
     @Job("validated-*")
-    @Topic(name = "validated", metadata = "deliveryMaxAttempts=2")
+    @Topic(
+            name = "validated",
+            metadata = {"deliveryMaxAttempts=2", "deliveryConcurrency=100"})
     @Binding("validated")
     @Reminder
     public @Size(max = 1) String validated(String id) {

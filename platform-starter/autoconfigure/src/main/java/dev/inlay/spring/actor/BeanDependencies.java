@@ -4,6 +4,7 @@ import dev.inlay.actor.FailureStatus;
 import dev.inlay.actor.typed.ActorDependencies;
 import dev.inlay.actor.typed.InvalidActorException;
 import dev.inlay.internal.call.BackgroundMethod;
+import dev.inlay.internal.call.ReminderMethods;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.spring.internal.call.BackgroundMethods;
 import java.lang.reflect.Method;
@@ -26,7 +27,7 @@ import reactor.core.publisher.Mono;
  * Provides the beans that actors need. The objects of actors are initialized as beans, so annotations such as {@code @Transactional}
  * apply to them. Thread-safe.
  */
-final class BeanDependencies implements ActorDependencies {
+final class BeanDependencies implements ActorDependencies, ReminderMethods {
 
     private final ConfigurableListableBeanFactory beans;
     private final @Nullable SecurityContexts security;

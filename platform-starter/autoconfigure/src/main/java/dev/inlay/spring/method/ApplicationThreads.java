@@ -7,7 +7,12 @@ import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** Threads for code of the application that may block. */
+/**
+ * Threads for code of the application that may block.
+ *
+ * @deprecated Inlay sizes its threads by the admission of background work, and has no replacement for this class
+ */
+@Deprecated
 @InternalApi
 public final class ApplicationThreads {
 

@@ -77,16 +77,17 @@ public final class BeanMethod {
 
     /** Completes when the method has returned, or the publisher that it returns has completed. Ignores values. */
     public Mono<Void> call(@Nullable Object... arguments) {
-        return invoker(false).run(arguments);
+        return invoker(BeanInvoker.class, false).run(arguments);
     }
 
     /**
      * The invoker, which the first call creates while the application starts.
      *
+     * @param type of the invoker, which is internal and so cannot be part of this signature
      * @param isNewApi whether the method has the latest defaults, whatever {@code inlay.defaults} says
      * @throws InvalidMethodException if the proxy of the bean cannot intercept the method
      */
-    public synchronized BeanInvoker invoker(boolean isNewApi) {
+    public synchronized <T> T invoker(Class<T> type, boolean isNewApi) {
         if (invoker == null) {
             BackgroundMethods methods = BackgroundMethods.of(beans);
             Object existing = beans.containsSingleton(beanName) ? beans.getSingleton(beanName) : null;
@@ -95,7 +96,7 @@ public final class BeanMethod {
             invoker = new BeanInvoker(
                     methods.create(beanClass, method, existing, isNewApi, false), method, this::bean, threads);
         }
-        return invoker;
+        return type.cast(invoker);
     }
 
     /** Runs other code of the application as a method that may block. */

@@ -24,6 +24,8 @@ import dev.inlay.message.InvokeResponse;
 import dev.inlay.spring.BootClasses;
 import dev.inlay.spring.autoconfigure.InlayActorAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.LazyWorkflows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,6 +40,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.mockito.Answers;
 import org.mockito.ArgumentCaptor;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aot.generate.DefaultGenerationContext;
@@ -80,6 +83,9 @@ class ActorRegistrationTests {
 
     @BeforeEach
     void startRuntime() {
+        LazyWorkflows workflows = mock(Answers.RETURNS_DEEP_STUBS);
+        when(workflows.context().time()).thenReturn(TimeSource.system());
+        when(runtime.client(LazyWorkflows.class)).thenReturn(workflows);
         when(runtime.start()).thenReturn(Mono.empty());
         when(runtime.stop()).thenReturn(Mono.empty());
         when(runtime.stopServing()).thenReturn(Mono.empty());

@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.call;
 
-import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.spring.method.BeanMethod;
 
 /** Gives access to the invoker of a bean's method. */
@@ -9,7 +8,7 @@ public final class Invokers {
     private Invokers() {}
 
     /** @param isNewApi whether the method has the latest defaults, whatever {@code inlay.defaults} says */
-    public static MethodInvoker of(BeanMethod method, boolean isNewApi) {
-        return method.invoker(isNewApi);
+    public static BeanInvoker of(BeanMethod method, boolean isNewApi) {
+        return method.invoker(BeanInvoker.class, isNewApi);
     }
 }

@@ -21,6 +21,8 @@ record TimeSpan(int months, int days, Duration time) {
             Pattern.compile("P(?=.)(?:(\\d{1,4})Y)?(?:(\\d{1,5})M)?(?:(\\d{1,6})W)?(?:(\\d{1,7})D)?"
                     + "(?:T(?:(\\d{1,9})H)?(?:(\\d{1,9})M)?(?:(\\d{1,9})S)?)?");
 
+    private static final Pattern DATE = Pattern.compile("\\d{4}-.*");
+
     boolean hasDate() {
         return months != 0 || days != 0;
     }
@@ -70,7 +72,7 @@ record TimeSpan(int months, int days, Duration time) {
      */
     static Instant pointInTime(String name, String text, Instant start) {
         try {
-            return text.matches("\\d{4}-.*")
+            return DATE.matcher(text).matches()
                     ? OffsetDateTime.parse(text).toInstant()
                     : parse(text).addTo(start);
         } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {

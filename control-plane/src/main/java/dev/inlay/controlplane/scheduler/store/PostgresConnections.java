@@ -29,6 +29,8 @@ final class PostgresConnections {
             PostgresProbes.checkWritable(session);
             int backend = session.connection().unwrap(PGConnection.class).getBackendPID();
             if (!PostgresProbes.isPooled(session, backend)) {
+                // The table is often almost empty, and a plan cached then would read a whole backlog for each job.
+                session.execute("set enable_seqscan = off; set jit = off");
                 return session;
             }
         } catch (SQLException | RuntimeException e) {

@@ -240,8 +240,10 @@ final class ComponentRelay {
 
     /** The first failure ends it. */
     private Flux<StoredEvent> publishInOrder(List<StoredEvent> events) {
-        return Flux.fromIterable(events)
-                .concatMap(this::publish)
+        return Flux.fromIterable(JobChangeGroups.of(events))
+                .concatMap(group -> group.size() == 1
+                        ? publish(group.get(0))
+                        : Flux.fromIterable(group).flatMapDelayError(this::publish, OutboxTable.BATCH, 1))
                 .onErrorComplete()
                 .doOnTerminate(() -> inProgress.remove(events.get(0).id()));
     }

@@ -122,10 +122,12 @@ public final class Outbox implements DatabaseService {
 
             @Override
             public Mono<Boolean> offer(String topic, Supplier<PublishRequest> change, Mono<?> read) {
+                Supplier<PublishRequest> stored =
+                        Boolean.TRUE.equals(isOrdered) ? () -> JobChangeGroups.orderedByJob(change.get()) : change;
                 return ofTransaction()
                         .flatMap(relay -> isUsable.apply(relay)
                                 .flatMap(usable ->
-                                        usable ? relay.store(change.get()).thenReturn(true) : Mono.just(false)))
+                                        usable ? relay.store(stored.get()).thenReturn(true) : Mono.just(false)))
                         .switchIfEmpty(Mono.defer(() -> offerWithoutTransaction(
                                 topic, Mono.fromSupplier(change).flatMap(read::thenReturn), isOrdered)));
             }

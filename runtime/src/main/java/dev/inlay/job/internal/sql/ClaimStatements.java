@@ -70,17 +70,19 @@ final class ClaimStatements {
         String jobs = scope.jobs();
         // A replica learns only at its next renewal that it has been evicted. What it delivered until then would be
         // returned by the others, and delivered again.
-        String ifRegistered = " from " + jobs + " where exists (select 1 from " + scope.replicas()
-                + " where id = ? and run = ?) and queue = ?";
+        String ifRegistered =
+                " from " + jobs + " where exists (select 1 from " + scope.replicas() + " where id = ? and run = ?)";
         String inBatch = " in (?" + ", ?".repeat(LOAD_BATCH - 1) + ")";
+        // With a join, the planner may read the whole index.
+        String isDue = scope.isPostgres() ? "= any(array(select job_key from due))" : "in (select job_key from due)";
         this.nextDue = "select due_at from " + jobs + " where queue = ? order by due_at limit 1";
         this.claim = "with due as materialized (select job_key" + ifRegistered
-                + " and due_at <= ? order by due_at limit ?" + scope.skipLocked() + ") update " + jobs
-                + " set queue = ? where job_key in (select job_key from due) returning " + JobRows.TRIGGER;
+                + " and queue = ? and due_at <= ? order by due_at limit ?" + scope.skipLocked() + ") update " + jobs
+                + " set queue = ? where job_key " + isDue + " returning " + JobRows.TRIGGER;
         this.claimed = "select " + JobRows.TRIGGER + " from " + jobs + " where queue = ?";
         // Not the data of a job that has replaced the claimed one: they can be much larger than expected.
-        this.load = "select job_key, generation, triggered, failures, data" + ifRegistered + " and job_key" + inBatch
-                + " and generation" + inBatch;
+        this.load = "select job_key, generation, triggered, failures, data" + ifRegistered + JobRows.QUEUE_FILTER
+                + " and job_key" + inBatch + " and generation" + inBatch;
         this.count = "select count(*) from " + jobs + " where queue = ?";
         this.park = "update " + jobs + " set queue = ?" + JobRows.IN_QUEUE;
         this.end = "delete from " + jobs + JobRows.IN_QUEUE;

@@ -37,9 +37,12 @@ record JobRows(JobScope scope) {
                     + " excluded.tick_at, created_at = excluded.created_at, definition = excluded.definition, data = excluded.data";
     static final String IN_RANGE = " where job_key >= ? and job_key < ?";
 
+    /** No index can serve it, so the planner uses the key. The index of the queues has a dead entry for each recent claim. */
+    static final String QUEUE_FILTER = " and queue || '' = ?";
+
     /** Ends a statement whose parameters are made by {@link #inQueue}. */
     static final String IN_QUEUE =
-            " where job_key = ? and generation = ? and triggered = ? and failures = ? and queue = ?";
+            " where job_key = ? and generation = ? and triggered = ? and failures = ?" + QUEUE_FILTER;
 
     /** Reads the columns of {@link #TRIGGER}. */
     Trigger trigger(Row row) {

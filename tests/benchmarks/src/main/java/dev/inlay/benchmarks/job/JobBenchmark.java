@@ -60,7 +60,7 @@ public final class JobBenchmark {
             comparison.add(
                     Contender.EMBEDDED,
                     NAMED,
-                    start(postgres, network, NamedJobApplication.class, "--inlay.outbox.jobs=true"));
+                    start(postgres, network, NamedJobApplication.class, "--inlay.defaults=2"));
         }
         comparison.measure(ALONE, IN_TRANSACTION);
     }

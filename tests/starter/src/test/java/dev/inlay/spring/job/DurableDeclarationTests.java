@@ -1,6 +1,5 @@
 package dev.inlay.spring.job;
 
-import dev.inlay.spring.job.JobMethods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.Durable;

@@ -8,6 +8,7 @@ import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.job.JobChange.Operation;
 import dev.inlay.job.internal.JobOutbox;
 import dev.inlay.job.internal.TaskSink;
+import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.Job;
 import dev.inlay.scheduler.JobKey;
@@ -66,12 +67,18 @@ record TransactionalJobClient(
 
     @Override
     public Mono<Void> delete(String name) {
+        if (isOfTasks(name)) {
+            return deleteTasks(immediate.delete(name));
+        }
         return offer(Operation.DELETE, name, caller -> deleting(Operation.DELETE, name))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.delete(name));
     }
 
     @Override
     public Mono<Void> deleteAll(String namePrefix) {
+        if (isOfTasks(namePrefix)) {
+            return deleteTasks(immediate.deleteAll(namePrefix));
+        }
         return offer(Operation.DELETE_ALL, namePrefix, caller -> deleting(Operation.DELETE_ALL, namePrefix))
                 .flatMap(isStored -> isStored ? Mono.empty() : immediate.deleteAll(namePrefix));
     }
@@ -96,6 +103,19 @@ record TransactionalJobClient(
                             .then(),
                     () -> immediate.storeAll(tasks));
         });
+    }
+
+    private static boolean isOfTasks(@Nullable String name) {
+        return name != null && name.startsWith(TaskNames.PREFIX);
+    }
+
+    /** Not through the outbox, where the deletion would be overtaken by later tasks, and then remove them. */
+    private Mono<Void> deleteTasks(Mono<Void> deletion) {
+        return inTransaction(
+                sink -> Mono.error(
+                        new IllegalStateException(
+                                "the deletion of background tasks cannot be part of a transaction (cure: call cancel or immediately().delete, which a rollback does not take back; or use a named job)")),
+                () -> deletion);
     }
 
     private Mono<Void> inTransaction(Function<TaskSink, Mono<Void>> work, Supplier<Mono<Void>> otherwise) {

@@ -163,6 +163,7 @@ public record InlayProperties(
                         null,
                         null,
                         null,
+                        null,
                         new BackgroundContext(List.of(), List.of(), List.of(), DataSize.ofKilobytes(2))));
     }
 
@@ -823,6 +824,8 @@ public record InlayProperties(
      *     Defaults to a share of the connection pool.
      * @param keepAlive Whether an application with background work keeps running without a web server. Defaults to false,
      *     but to true with inlay.defaults=2.
+     * @param springAdvice Whether Inlay waits for an asynchronous method that returns nothing, and begins the transaction of an activity
+     *     inside of the advice that precedes it. Defaults to false, but to true with inlay.defaults=2.
      * @param strict Whether a background method that the proxy of its bean cannot intercept stops the start. Otherwise it
      *     causes a warning. Defaults to false, but to true with inlay.defaults=2.
      * @param context Values of the caller's context that are stored with the work.
@@ -831,6 +834,7 @@ public record InlayProperties(
             @Nullable Integer concurrency,
             @Nullable Integer connections,
             @Nullable Boolean keepAlive,
+            @Nullable Boolean springAdvice,
             @Nullable Boolean strict,
             @DefaultValue BackgroundContext context) {
 

@@ -80,6 +80,11 @@ public final class BackgroundMethod {
                 () -> takeAllowance() ? crashes.run(name, id, call) : crashes.runIfCrashing(name, () -> id, call));
     }
 
+    /** For work that has not begun before, but whose earlier due times may have crashed. */
+    public <T> Mono<T> begin(Supplier<String> id, Mono<T> call) {
+        return crashes.runIfCrashing(lane.limits.name(), id, call);
+    }
+
     /** All of a backlog may be repetitions, and counting each would multiply its cost. What a crash has interrupted is at its head. */
     private synchronized boolean takeAllowance() {
         long now = admission.time().nanoTime();
@@ -93,7 +98,7 @@ public final class BackgroundMethod {
 
     /** All steps, for a source that cannot tell a first delivery from a later one. */
     public <T> Mono<T> deliver(Supplier<String> id, Map<String, String> stored, Mono<T> call) {
-        return admit(0, crashes.runIfCrashing(lane.limits.name(), id, inContext(stored, call)));
+        return admit(0, begin(id, inContext(stored, call)));
     }
 
     /** Runs code that calls the method and may block: on the method's executor, or else on the threads. A cancellation interrupts it. */
@@ -101,16 +106,19 @@ public final class BackgroundMethod {
         if (!advice.isAsync()) {
             return InterruptibleCall.on(threads, code);
         }
-        Mono<Object> submitted = Mono.deferContextual(subscriber -> {
-            Ticket ticket = subscriber.get(Ticket.class);
-            Scheduler executor = advice.executor(bean.get());
-            ticket.setPaused(true);
-            return InterruptibleCall.on(executor == null ? Schedulers.immediate() : executor, () -> {
-                ticket.setPaused(false);
-                return code.call();
-            });
-        });
-        // An executor may block its caller, or run the task on that thread.
-        return submitted.subscribeOn(threads);
+        return Mono.deferContextual(subscriber -> {
+                    Ticket ticket = subscriber.get(Ticket.class);
+                    Scheduler executor = advice.executor(bean.get());
+                    ticket.setPaused(true);
+                    return ExecutorCall.on(
+                            executor == null ? Schedulers.immediate() : executor,
+                            threads,
+                            admission.time().uncontrolled(),
+                            () -> {
+                                ticket.setPaused(false);
+                                return code.call();
+                            });
+                })
+                .subscribeOn(threads);
     }
 }

@@ -27,9 +27,9 @@ public final class ConnectionShare {
     }
 
     /** The last connection is for a method that has none, so that long transactions of one method do not hold up the others. */
-    boolean hasRoom(MethodLimits method, int heldByMethod, boolean hasBegun) {
+    boolean hasRoom(MethodLimits method, int heldByMethod) {
         return held < (heldByMethod == 0 ? limit : limit - 1)
-                || (awaiting == held && (heldByMethod == 0 || hasBegun))
+                || (awaiting == held && heldByMethod == 0)
                 || (isStalled && !method.isFirm() && held < poolSize);
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.internal.call;
 
 import dev.inlay.time.BlockingCalls;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -31,6 +32,8 @@ public final class Ticket {
     volatile @Nullable Object transaction;
 
     // Guarded by this.
+    private @Nullable Object outermost;
+    private boolean isStopped;
     private boolean isPaused;
     private long pausedAt;
     private long pausedNanos;
@@ -83,6 +86,7 @@ public final class Ticket {
 
     /** Blocks until a transaction may begin. A call that has a connection never waits for another, which could be a deadlock. */
     public void beforeTransaction(ConnectionShare share, Object begun) {
+        noteBegin(begun);
         if (connection != null || !share.appliesTo(lane.limits) || Schedulers.isInNonBlockingThread()) {
             return;
         }
@@ -107,7 +111,36 @@ public final class Ticket {
         }
     }
 
+    private synchronized void noteBegin(Object begun) {
+        if (outermost == null && !isStopped) {
+            outermost = begun;
+        }
+    }
+
+    /** The call has timed out or was cancelled. */
+    public synchronized void stop() {
+        isStopped = true;
+    }
+
+    /**
+     * A statement ignores an interrupt, and a method may catch one. Their transaction must not commit, because the attempt counts as failed.
+     * One that begins after the stop may commit, so that the method can record its failure.
+     */
+    public synchronized void beforeCommit(Object ending) {
+        if (isStopped && ending.equals(outermost)) {
+            throw new CancellationException(
+                    "the transaction is rolled back, because its job has timed out or was cancelled");
+        }
+    }
+
+    public boolean hasConnection() {
+        return connection != null;
+    }
+
     public void afterTransaction(Object ended) {
+        synchronized (this) {
+            outermost = ended.equals(outermost) ? null : outermost;
+        }
         if (ended.equals(transaction)) {
             admission.release(this, false);
         }

@@ -104,7 +104,7 @@ public final class WorkAdmission {
     private boolean fits(Ticket ticket, @Nullable ConnectionShare connections) {
         Lane lane = ticket.lane;
         return (ticket.hasPlace || hasPlace(lane))
-                && (connections == null || connections.hasRoom(lane.limits, lane.held, ticket.hasPlace));
+                && (connections == null || connections.hasRoom(lane.limits, lane.held));
     }
 
     private boolean hasPlace(Lane lane) {

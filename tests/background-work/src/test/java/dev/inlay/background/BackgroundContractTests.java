@@ -8,6 +8,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.internal.call.HintStore;
 import dev.inlay.internal.call.MethodLimits;
+import dev.inlay.job.JobClient;
 import dev.inlay.spring.internal.call.BackgroundMethods;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
 import dev.inlay.workflow.BlockingWorkflowClient;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
@@ -66,7 +68,7 @@ class BackgroundContractTests {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int CONCURRENCY = 6;
 
-    /** Has the original defaults. */
+    /** Has the original defaults, apart from those for advice. */
     private static ConfigurableApplicationContext released;
 
     /** Has the latest defaults, tenants and a stored context, and has crashed twice. */
@@ -76,7 +78,7 @@ class BackgroundContractTests {
 
     @BeforeAll
     static void start(@TempDir Path home) {
-        released = Office.start(home.resolve("released"));
+        released = Office.start(home.resolve("released"), "inlay.background.spring-advice=true");
         latest = Office.start(
                 home.resolve("latest"),
                 "tenants=true",
@@ -253,6 +255,24 @@ class BackgroundContractTests {
                         + TransactionSynchronizationManager.isActualTransactionActive()));
 
         assertThat(seen).succeedsWithin(LIMIT).isEqualTo("mail-1 true");
+    }
+
+    @Test
+    void a_stopped_job_that_ignores_its_interrupt_commits_nothing() {
+        CompletableFuture<Boolean> written = new CompletableFuture<>();
+        CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+        Script deaf = submit(Kind.JOB, released, "transactional", script -> {
+            note(released, script);
+            written.complete(true);
+            stopped.join();
+        });
+        assertThat(written).succeedsWithin(LIMIT);
+
+        released.getBean(JobClient.class).blocking().cancel("transactional-" + deaf.id);
+        stopped.complete(true);
+
+        assertThat(deaf.failure).succeedsWithin(LIMIT).isInstanceOf(CancellationException.class);
+        assertThat(notes(released, deaf)).isZero();
     }
 
     @Test

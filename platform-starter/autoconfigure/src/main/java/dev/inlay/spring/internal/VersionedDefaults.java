@@ -37,6 +37,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(2, "inlay.jobs.spring-cron", "true"),
             new Change(2, "inlay.background.concurrency", "64"),
             new Change(2, "inlay.background.keep-alive", "true"),
+            new Change(2, "inlay.background.spring-advice", "true"),
             new Change(2, "inlay.background.strict", "true"));
 
     private static final String PROPERTY = "inlay.defaults";

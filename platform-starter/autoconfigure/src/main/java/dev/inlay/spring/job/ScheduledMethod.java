@@ -36,7 +36,7 @@ import org.springframework.util.StringValueResolver;
  *
  * @param jobs the name of a job for each annotation, also for a disabled one
  * @param schedules by those names
- * @param runsAfter the shortest initial delay; null if scheduling is not enabled
+ * @param runsAfter the shortest initial delay; null if scheduling or each of the annotations is disabled in this instance
  */
 record ScheduledMethod(
         List<String> jobs,
@@ -94,7 +94,7 @@ record ScheduledMethod(
                 delays.add(initialDelay(task.getTask()));
             }
         }
-        return new ScheduledMethod(jobs, schedules, delays.isEmpty() ? Duration.ZERO : Collections.min(delays));
+        return new ScheduledMethod(jobs, schedules, delays.isEmpty() ? null : Collections.min(delays));
     }
 
     private static @Nullable DurableScheduling scheduling(AnnotatedJob method, ListableBeanFactory beans) {

@@ -108,6 +108,14 @@ final class TransactionAdmission implements ConnectionShares {
         }
 
         @Override
+        public void beforeCommit(TransactionExecution transaction) {
+            Ticket ticket = Ticket.current();
+            if (ticket != null) {
+                ticket.beforeCommit(transaction);
+            }
+        }
+
+        @Override
         public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
             ended(transaction);
         }

@@ -98,11 +98,11 @@ final class TopicMethod implements EventHandler {
         return Mono.defer(() -> events.size() == 1 ? call(events) : callByContext(events));
     }
 
-    /** A call has one context, so a batch is divided where that changes. A part that is dropped must not take later ones along unseen. */
+    /** A call has one context, so a batch is divided where that changes. A part that fails or is dropped must not take later ones along unseen. */
     private Mono<Void> callByContext(List<Received> events) {
         return Flux.fromIterable(events)
                 .bufferUntilChanged(event -> Optional.ofNullable(contextOf(event)))
-                .concatMap(part ->
+                .concatMapDelayError(part ->
                         call(part).cast(DropEventException.class).onErrorResume(DropEventException.class, Mono::just))
                 .reduce((first, later) -> first)
                 .flatMap(Mono::error);

@@ -5,6 +5,7 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.delivery.JobCreation;
+import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.job.internal.embedded.EmbeddedTriggers;
 import dev.inlay.job.internal.embedded.StoreJobScheduler;
 import dev.inlay.job.internal.sql.SqlJobStore;
@@ -195,6 +196,17 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
                 .onErrorMap(
                         error -> error instanceof StoreException || error instanceof IllegalArgumentException,
                         error -> failure(error));
+    }
+
+    @Override
+    public synchronized void offer(List<MethodOffer> offered) {
+        super.offer(offered);
+        if (offered.stream().anyMatch(MethodOffer::isDurable)) {
+            store.ofType(SqlJobStore.class)
+                    .flatMap(jobs -> jobs.taskInserts().prepare())
+                    .onErrorComplete()
+                    .subscribe();
+        }
     }
 
     private TaskInserts.NewTask newTask(Job task) {

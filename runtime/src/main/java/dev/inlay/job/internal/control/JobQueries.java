@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.control;
 
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
@@ -40,7 +41,11 @@ final class JobQueries {
                                     name,
                                     query.method(),
                                     isRunning ? JobStatus.State.RUNNING : waiting,
-                                    isPaused ? progress.due() : job.at(),
+                                    isPaused
+                                                    && (progress.failures() == 0
+                                                            || job.at().equals(TriggerRule.NEVER))
+                                            ? progress.due()
+                                            : job.at(),
                                     progress.failures());
                         }));
     }

@@ -108,12 +108,12 @@ public final class ActiveRun implements JobContext {
         return attempt == null ? null : attempt.triggerId();
     }
 
-    /** The same after a restart, when a job in a file has another generation. A failed trigger that is retried is new work. */
+    /** The same for each due time and after a restart, when a job in a file has another generation. A failed trigger that is retried is new work. */
     String workId() {
         if (attempt == null) {
             return name() + ":" + job.data().hashCode();
         }
-        return name() + ":" + (job.isRetry() ? attempt.triggerId() : attempt.created() + ":" + attempt.triggered());
+        return name() + ":" + (job.isRetry() ? attempt.triggerId() : Long.toString(attempt.created()));
     }
 
     /** Ends as the trigger is to end, if that is decided before the method starts. */

@@ -49,6 +49,6 @@ public record JobPolicy(
 
     /** Whether a setting has no effect with Dapr's scheduler. */
     boolean needsOwnScheduler() {
-        return attempts > 0 || !noRetryFor.isEmpty() || concurrency > 0 || startInterval != null;
+        return attempts > 1 || !noRetryFor.isEmpty() || concurrency > 0 || startInterval != null;
     }
 }

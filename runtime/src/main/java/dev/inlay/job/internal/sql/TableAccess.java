@@ -42,6 +42,11 @@ final class TableAccess {
         this.own = reads.<Place>read(session -> session.queryFirst(QUERY + " to_regclass(?)", Place::of, scope.jobs()));
     }
 
+    /** Behind a pooler, the first transactions could take all connections while each waits for this one. */
+    Mono<Void> prepare() {
+        return own.doOnNext(place -> known = place).then();
+    }
+
     /** The name of the table for the caller's statements; empty if they do not reach it. */
     Mono<String> nameFor(TaskTable.Caller caller) {
         return caller.postgresConnection()

@@ -67,6 +67,11 @@ public final class TaskInserts {
                 .map(inserted -> afterCommit(tasks, wake));
     }
 
+    /** Looks up the table before the first transaction needs it. */
+    public Mono<Void> prepare() {
+        return access.prepare();
+    }
+
     private Object[] row(NewTask task) {
         Trigger first = task.first();
         Destination to = task.destination();

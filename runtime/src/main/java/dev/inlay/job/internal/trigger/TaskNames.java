@@ -12,7 +12,7 @@ public final class TaskNames {
 
     private static final String KEY = "key.";
     private static final String HASHED_KEY = "key-sha256.";
-    private static final Pattern READABLE_KEY = Pattern.compile("[\\w.@-]{1,100}");
+    private static final Pattern READABLE_KEY = Pattern.compile("[\\w.-]{1,100}");
 
     private TaskNames() {}
 

@@ -401,4 +401,15 @@ class TaskTransactionTests {
 
         cluster.assertRuns("a", "b");
     }
+
+    @Test
+    void aDeletionThatLaterTasksWouldOvertakeIsRefused() {
+        String name = cluster.send("kept", LATER);
+
+        assertThatThrownBy(() -> cluster.inJpa(status -> cluster.jobs().delete(name)))
+                .hasMessageContaining("cure: call cancel");
+        assertThat(cluster.jobs().status(name)).isNotNull();
+        cluster.jobs().delete(name);
+        assertThat(cluster.jobs().status(name)).isNull();
+    }
 }

@@ -82,7 +82,16 @@ public final class BackgroundMethods {
         if (isNewApi) {
             hasNewApi = true;
         }
-        ProxyAdvice advice = new ProxyAdvice(beanClass, method);
+        ProxyAdvice advice =
+                new ProxyAdvice(beanClass, method, isNewApi || Boolean.TRUE.equals(settings.springAdvice()));
+        String harm = settings.springAdvice() == null ? advice.harm(bean, isExactlyOnce) : null;
+        if (harm != null) {
+            LOG.warn(
+                    "The method {}.{} {} (cure: set inlay.defaults=2 or inlay.background.spring-advice=true; to keep this behaviour, set that property to false)",
+                    method.getDeclaringClass().getSimpleName(),
+                    method.getName(),
+                    harm);
+        }
         if (bean != null) {
             advice.prepare(bean, isExactlyOnce);
         }

@@ -80,12 +80,14 @@ public final class BeanInvoker implements MethodInvoker {
         Mono<Void> call = Mono.deferContextual(subscriber -> {
             Ticket ticket = subscriber.get(Ticket.class);
             CallStop stop = new CallStop();
-            return stop.on(reasons(invocation, ticket), call(stop, arguments))
+            return stop.on(reasons(invocation, ticket).doOnNext(reason -> ticket.stop()), call(stop, arguments))
                     .doOnTerminate(ticket::releaseConnection)
                     .contextWrite(outer -> CallerContext.withScope(outer, invocation.scope()));
         });
         Mono<Void> restored = background.inContext(invocation.context(), call);
-        return invocation.mayBeRepeat() ? background.repeat(invocation.id(), restored) : restored;
+        return invocation.mayBeRepeat()
+                ? background.repeat(invocation.id(), restored)
+                : background.begin(invocation::id, restored);
     }
 
     private static Mono<Throwable> reasons(Invocation invocation, Ticket ticket) {

@@ -1,16 +1,28 @@
 package dev.inlay.background;
 
+import static dev.inlay.background.CrashRemains.uuid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.inlay.InlayRuntime;
+import dev.inlay.actor.ActorClient;
+import dev.inlay.actor.ActorKey;
 import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.internal.call.HintStore;
 import dev.inlay.internal.call.MethodLimits;
+import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
+import dev.inlay.job.TaskOptions;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.scheduler.FailedTriggers;
 import dev.inlay.spring.internal.call.BackgroundMethods;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
+import dev.inlay.workflow.ActivityContext;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.LazyWorkflows;
@@ -21,6 +33,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.BaggageInScope;
 import io.micrometer.tracing.Tracer;
 import jakarta.validation.ConstraintViolationException;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,10 +43,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -150,8 +164,14 @@ class BackgroundContractTests {
     }
 
     @Test
-    void only_the_latest_defaults_keep_an_application_without_a_web_server_alive() {
-        assertThat(keepAliveThreads()).isOne();
+    void only_the_latest_defaults_and_tasks_keep_an_application_without_a_web_server_alive(@TempDir Path home) {
+        assertThat(keepAliveThreads()).isEqualTo(2);
+        try (ConfigurableApplicationContext ignored = Office.start(home, "tasks=false")) {
+            assertThat(keepAliveThreads()).isEqualTo(2);
+        }
+        try (ConfigurableApplicationContext ignored = Office.start(home, "tasks=false", "inlay.defaults=2")) {
+            assertThat(keepAliveThreads()).isEqualTo(3);
+        }
     }
 
     @ParameterizedTest
@@ -203,8 +223,9 @@ class BackgroundContractTests {
         burst.forEach(BackgroundContractTests::awaitReturn);
     }
 
+    /** No release has tasks, so they always have the limit. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TASK")
     void calls_of_a_released_program_can_wait_for_each_other(Kind kind) {
         CyclicBarrier all = new CyclicBarrier(MethodLimits.RECOMMENDED + 1);
 
@@ -233,8 +254,10 @@ class BackgroundContractTests {
     void a_failure_is_retried_however_the_method_reports_it() {
         Map<String, Script> scripts = new HashMap<>();
         for (Kind kind : Kind.values()) {
-            for (String method : List.of("plain", "async", "asyncFuture", "future", "mono")) {
-                scripts.put(kind + " " + method, submit(kind, released, method, Script::failOnce));
+            for (String method : List.of("plain", "async", "asyncFuture", "future", "mono", "flux")) {
+                if (kind.has(method)) {
+                    scripts.put(kind + " " + method, submit(kind, released, method, Script::failOnce));
+                }
             }
         }
 
@@ -409,7 +432,98 @@ class BackgroundContractTests {
                 .hasMessageNotContaining("xxx");
     }
 
-    /** Jobs and activities are counted only when their source repeats them, which takes a real crash. */
+    @Test
+    void the_task_of_an_actor_runs_after_its_commit_and_not_after_a_failed_call() {
+        BlockingJobClient jobs = latest.getBean(JobClient.class).blocking();
+        CompletableFuture<String> tenant = new CompletableFuture<>();
+        Script lost = new Script(script -> {});
+        Script kept = new Script(script -> tenant.complete(Office.TENANT.get()));
+        ActorKey clerk = new ActorKey(
+                "Clerk",
+                new Script(call -> {
+                            call.failOnce();
+                            assertNoTask(jobs, kept);
+                        })
+                        .id);
+        ActorClient actors = latest.getBean(ActorClient.class);
+        Office.TENANT.set("north");
+
+        assertThatThrownBy(() -> actors.blocking().invoke(clerk, "delegate", lost.id, String.class))
+                .hasMessageContaining("not yet");
+        actors.blocking().invoke(clerk, "delegate", kept.id, String.class);
+
+        assertThat(tenant).succeedsWithin(LIMIT).isEqualTo("north");
+        assertNoTask(jobs, lost);
+    }
+
+    private static void assertNoTask(BlockingJobClient jobs, Script script) {
+        assertThat(jobs.get(TaskNames.of("Tasks.plain", script.id))).isNull();
+        assertThat(script.runs).hasValue(0);
+    }
+
+    /** Only a late trigger can be a repetition. */
+    @ParameterizedTest
+    @EnumSource(names = {"JOB", "TASK"})
+    void a_job_that_has_ended_processes_is_a_failed_trigger_and_other_work_runs(Kind kind) {
+        BlockingJobClient jobs = latest.getBean(JobClient.class).blocking();
+        Script poison = new Script(script -> {});
+        String name = kind == Kind.JOB ? "plain-" + poison.id : TaskNames.of("Tasks.plain", poison.id);
+        Instant due = Instant.now().minusSeconds(60);
+        String method = kind == Kind.JOB ? "plain-*" : "Tasks.plain";
+        jobs.pause(method);
+        if (kind == Kind.JOB) {
+            jobs.schedule(name, JobOptions.at(due), poison.id);
+        } else {
+            jobs.enqueue(
+                    Tasks.class,
+                    tasks -> tasks.plain(poison.id),
+                    TaskOptions.at(due).withKey(poison.id));
+        }
+        new CrashRemains(latest).ofJob(kind == Kind.JOB ? "Desk.plain" : "Tasks.plain", name);
+
+        jobs.resume(method);
+
+        until(() -> jobs.get(name) == null);
+        awaitReturn(submit(kind, latest, "plain", script -> {}));
+        assertThat(poison.runs).hasValue(0);
+        FailedTriggers failed = latest.getBean(InlayRuntime.class).client(FailedTriggers.class);
+        assertThat(Objects.requireNonNull(failed.list(100).block(LIMIT)).triggers())
+                .filteredOn(trigger -> trigger.key().name().equals(name))
+                .singleElement()
+                .satisfies(trigger -> {
+                    assertThat(trigger.reason()).contains("5 processes have ended");
+                    assertThat(trigger.attempts()).isOne();
+                    assertThat(failed.retry(trigger.id()).block(LIMIT)).isOne();
+                });
+        awaitReturn(poison);
+    }
+
+    @Test
+    void an_activity_that_has_ended_processes_is_set_aside_and_other_work_runs() throws IOException {
+        CompletableFuture<String> workflow = new CompletableFuture<>();
+        Script poison = submit(Kind.ACTIVITY, released, "plain", script -> {
+            workflow.complete(ActivityContext.current().workflowId());
+            end.await();
+        });
+        assertThat(workflow).succeedsWithin(LIMIT);
+
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.addAppender(log);
+        try {
+            new CrashRemains(latest).ofActivity(released, workflow.join());
+            until(() -> log.list.stream()
+                    .anyMatch(line -> line.getFormattedMessage().contains("instances have ended 5 times")));
+        } finally {
+            root.detachAppender(log);
+        }
+
+        awaitReturn(submit(Kind.ACTIVITY, latest, "plain", script -> {}));
+        assertThat(poison.runs).hasValue(1);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"REMINDER", "LISTENER", "BINDING"})
     void work_that_has_ended_processes_is_set_aside_and_other_work_runs(Kind kind) {
@@ -428,10 +542,6 @@ class BackgroundContractTests {
                 .contains("notBefore="));
         awaitReturn(submit(kind, latest, "plain", script -> {}));
         assertThat(poison.runs).hasValue(0);
-    }
-
-    private static String uuid(String name) {
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     @ParameterizedTest

@@ -16,14 +16,21 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** The ways to have a method of {@link Work} called in the background. */
 enum Kind {
     JOB,
+    TASK,
     REMINDER,
     LISTENER,
     BINDING,
     ACTIVITY;
+
+    boolean has(String method) {
+        return this != ACTIVITY || !method.equals("flux");
+    }
 
     void submit(BeanFactory app, String method, String id) {
         switch (this) {
@@ -31,6 +38,13 @@ enum Kind {
                 app.getBean(JobClient.class)
                         .blocking()
                         .schedule(method + "-" + id, JobOptions.after(Duration.ZERO), id);
+            case TASK ->
+                app.getBean(JobClient.class)
+                        .blocking()
+                        .enqueue(
+                                Tasks.class,
+                                tasks -> ReflectionUtils.invokeMethod(
+                                        ClassUtils.getMethod(Tasks.class, method, String.class), tasks, id));
             case REMINDER ->
                 app.getBean(ActorClient.class)
                         .blocking()

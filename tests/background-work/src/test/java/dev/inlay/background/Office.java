@@ -8,7 +8,12 @@ import brave.propagation.B3Propagation;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.actor.Actor;
 import dev.inlay.actor.ActorContext;
+import dev.inlay.actor.Reminder;
 import dev.inlay.actor.Schedule;
+import dev.inlay.binding.Binding;
+import dev.inlay.job.Job;
+import dev.inlay.job.TaskOptions;
+import dev.inlay.pubsub.Topic;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Workflow;
@@ -51,6 +56,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import reactor.core.publisher.Flux;
 
 /** An application with a small pool, the common kinds of advice, and a second database for each of two tenants. */
 @SpringBootConfiguration(proxyBeanMethods = false)
@@ -59,7 +65,7 @@ import org.springframework.util.ReflectionUtils;
 @EnableCaching
 @EnableRetry
 @EnableMethodSecurity
-@Import({Office.Desk.class, Office.Witness.class})
+@Import({Office.Desk.class, Office.Streams.class, Tasks.class, Office.Witness.class})
 class Office {
 
     static final int POOL_SIZE = 5;
@@ -152,7 +158,7 @@ class Office {
     @Aspect
     @Order(0)
     static class Witness {
-        @Around("execution(* dev.inlay.background.Work.*(String))")
+        @Around("execution(* dev.inlay.background.Work.*(String)) || execution(* dev.inlay.background.Tasks.*(String))")
         @Nullable Object see(ProceedingJoinPoint call) throws Throwable {
             Script script = Script.of(call.getArgs()[0]);
             try {
@@ -170,12 +176,38 @@ class Office {
     @Activities
     public static class Desk extends Work {}
 
+    /** Is apart from {@link Work}, because an activity cannot return a {@code Flux}. */
+    static class Streams {
+        @Job("flux-*")
+        @Topic(name = "flux", metadata = "deliveryMaxAttempts=2")
+        @Binding("flux")
+        public Flux<String> flux(String id) {
+            return Script.runAfterElements(id);
+        }
+    }
+
     @Actor("Clerk")
     public static class Clerk extends Work {
         private final ActorContext context;
 
         Clerk(ActorContext context) {
             this.context = context;
+        }
+
+        @Reminder
+        public Flux<String> flux(String id) {
+            return Script.runAfterElements(id);
+        }
+
+        /** Enqueues a script, and then runs the one that the actor's id names. */
+        public void delegate(String id) {
+            context.jobClient()
+                    .blocking()
+                    .enqueue(
+                            Tasks.class,
+                            tasks -> tasks.plain(id),
+                            TaskOptions.now().withKey(id));
+            Script.run(context.key().id());
         }
 
         public void remind(String method) {

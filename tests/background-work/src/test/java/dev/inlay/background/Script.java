@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.util.function.ThrowingConsumer;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** What a method does for one piece of work, and what the outermost advice has seen of it. */
 final class Script {
@@ -32,6 +34,11 @@ final class Script {
         Script script = of(id);
         script.runs.incrementAndGet();
         script.code.accept(script);
+    }
+
+    /** Only a subscriber that reads to the end runs the script. */
+    static Flux<String> runAfterElements(String id) {
+        return Flux.just("first", "second").concatWith(Mono.fromRunnable(() -> run(id)));
     }
 
     void failOnce() {

@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 import reactor.core.publisher.Mono;
 
-/** Each method is a background method of every kind, and runs the script that its argument names. */
+/** Each method is a background method of every kind but {@link Tasks}, and runs the script that its argument names. */
 @Validated
 public abstract class Work {
 
@@ -27,6 +27,7 @@ public abstract class Work {
             "asyncFuture",
             "future",
             "mono",
+            "flux",
             "retried",
             "cached",
             "secured",

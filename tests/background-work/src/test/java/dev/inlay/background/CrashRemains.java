@@ -1,0 +1,111 @@
+package dev.inlay.background;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.block.BlockContext;
+import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.call.CrashGuard;
+import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.Repetitions;
+import dev.inlay.scheduler.FailurePolicy;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobData;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobTarget;
+import dev.inlay.state.ActorStore;
+import dev.inlay.state.StateStore;
+import dev.inlay.state.StateValue;
+import dev.inlay.state.StoreGet;
+import dev.inlay.state.StoreSet;
+import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.typed.SideStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.springframework.beans.factory.BeanFactory;
+import reactor.core.publisher.Mono;
+
+/** Gives an application the stored data that five crashes during one piece of work would have left. */
+record CrashRemains(BlockContext app) {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String WORKFLOWS = "dapr.internal.default.office.workflow";
+
+    CrashRemains(BeanFactory beans) {
+        this(beans.getBean(InlayRuntime.class).client(LazyWorkflows.class).context());
+    }
+
+    static String uuid(String name) {
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    void ofJob(String method, String name) {
+        byte[] stored = read("office||dapr.internal.jobs||app||" + name).bytes();
+        Map<?, ?> job = Objects.requireNonNull(JsonCodec.standard().decode(stored, Map.class));
+        long created = Micros.of(Instant.parse(String.valueOf(job.get("created"))));
+        count(
+                CrashGuard.KIND,
+                method + "/" + name + ":" + created + ":0",
+                "crashes=4".getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Takes over a workflow from an application in which its activity has begun and does not end. */
+    void ofActivity(BeanFactory crashed, String workflow) throws IOException {
+        CrashRemains source = new CrashRemains(crashed);
+        String keys = StateStore.beginningWith("office||" + WORKFLOWS + "||" + workflow + "||");
+        for (String key : get(source.store().keysLike(keys).collectList())) {
+            StateValue value = source.read(key);
+            store().set(new StoreSet(key, value)).block(LIMIT);
+            if (key.contains("||history-")) {
+                countIfActivity(workflow, HistoryEvent.parseFrom(value.bytes()));
+            }
+        }
+        JobKey guard = new JobKey(JobTarget.actor(WORKFLOWS, workflow), "new-event-guard-crashed");
+        app.scheduler()
+                .schedule(
+                        new Job(
+                                guard,
+                                null,
+                                "0s",
+                                null,
+                                null,
+                                JobData.NONE,
+                                new FailurePolicy.Constant(Duration.ofSeconds(1), null)),
+                        true)
+                .block(LIMIT);
+    }
+
+    private void countIfActivity(String workflow, HistoryEvent event) {
+        if (event.hasTaskScheduled()) {
+            Repetitions repetitions = Repetitions.newBuilder()
+                    .setCount(4)
+                    .setNotBefore(Instant.now().plus(CrashGuard.MEMORY).getEpochSecond())
+                    .build();
+            count(
+                    "repetitions",
+                    workflow + "/" + event.getTaskScheduled().getTaskExecutionId() + "/" + event.getEventId(),
+                    repetitions.toByteArray());
+        }
+    }
+
+    private void count(String kind, String work, byte[] value) {
+        SideStore.of(app, kind, CrashGuard.MEMORY).write(uuid(work), value).block(LIMIT);
+    }
+
+    private StateValue read(String key) {
+        return get(store().get(new StoreGet(key))).value();
+    }
+
+    private StateStore store() {
+        return get(Objects.requireNonNull(new ActorStore(app.components(), null).find())
+                .whenReady());
+    }
+
+    private static <T> T get(Mono<T> result) {
+        return Objects.requireNonNull(result.block(LIMIT));
+    }
+}

@@ -11,6 +11,8 @@ import dev.inlay.controlplane.scheduler.store.BlockingJobTable;
 import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.controlplane.scheduler.store.TestDatabase;
 import dev.inlay.internal.schedule.Progress;
+import dev.inlay.job.internal.store.DocumentStore;
+import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
@@ -108,6 +110,60 @@ class StoredSchedulerTests {
                     .containsExactly(
                             Optional.of(REPORT_DATA), Optional.of(EXPIRE_DATA), Optional.of(Any.getDefaultInstance()));
         }
+    }
+
+    @Test
+    void theQueuesOfMethodsAndTheDocumentsOpen() throws Exception {
+        String url = empty("sqlite");
+        execute(url, Files.readString(FIXTURES.resolve("after-89d4ba38/scheduler-tasks-sqlite.sql")));
+        String shop = "app||default||shop||";
+        String durable = shop + "#Mailer.print";
+        String named = shop + "#overdue-*#";
+        try (JdbcJobStore store = new JdbcJobStore(url, new Properties())) {
+            await(store.join("scheduler-1", "scheduler-1.example:50006"));
+
+            assertThat(await(store.parkedTargets())).containsExactlyInAnyOrder(durable, named);
+            Trigger print = only(await(store.claimParked(durable, 10)));
+            Trigger overdue = only(await(store.claimParked(named, 10)));
+            Instant retry = Instant.parse("2026-11-02T08:51:09.077Z");
+            assertThat(await(store.claimDue(retry.minusMillis(1), 10)))
+                    .isEqualTo(new JobStore.Claimed(List.of(), retry));
+            Trigger send = only(await(store.claimDue(retry, 10)).triggers());
+            assertThat(send.progress())
+                    .isEqualTo(new Progress(
+                            Instant.parse("2026-11-02T08:00:00Z"), Instant.parse("2026-11-02T07:59:59.500Z"), 0, 1));
+            List<Trigger> all = List.of(print, overdue, send);
+            assertThat(all)
+                    .map(trigger -> trigger.job().getName())
+                    .containsExactly(
+                            "inlay.task:Mailer.print:key.page-3", "overdue-1", "inlay.task:Mailer.send:key.user-7");
+            String context = "inlay.dev/context;{\"mdc.tenant\":\"north\"}";
+            assertThat(await(store.load(all)))
+                    .containsExactly(
+                            data(context, "[3]"),
+                            data("", "\"invoice-1\""),
+                            data(context, "[7,{\"subject\":\"Welcome\",\"copies\":2}]"));
+
+            DocumentStore documents = store.documents();
+            assertThat(await(documents.get(Documents.PAUSED + shop + "Mailer.send")))
+                    .isEqualTo("2026-11-02T08:00:01.250Z");
+            assertThat(await(documents.get(Documents.PAUSES_VERSION)))
+                    .isEqualTo("856506d9-80af-41fb-9257-a107cb98697f");
+            String rate = Documents.RATE + shop + "Mailer.send";
+            assertThat(await(documents.get(rate)))
+                    .isEqualTo("{\"last\":\"2026-11-02T08:00:00Z\",\"reservedFor\":null}");
+            documents.expire(Instant.parse("2026-11-02T09:10:01Z")).block(LIMIT);
+            assertThat(documents.get(rate).block(LIMIT)).isNull();
+            assertThat(await(documents.get(Documents.RUNS + shop + "Mailer.send/failed/ffffffffffffffff")))
+                    .contains("8b6fdc8cb97f4687", "rendering", "connection refused");
+        }
+    }
+
+    private static Optional<Any> data(String type, String json) {
+        return Optional.of(Any.newBuilder()
+                .setTypeUrl(type)
+                .setValue(ByteString.copyFromUtf8(json))
+                .build());
     }
 
     @Test

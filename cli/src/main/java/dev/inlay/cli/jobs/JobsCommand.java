@@ -33,6 +33,9 @@ public final class JobsCommand extends ApplicationCommand {
     private static final String ID = "An id from inlay jobs failed, or all.";
     private static final String LIMIT = "The most to show. Default: ${DEFAULT-VALUE}.";
 
+    /** Not a job of the application: the instances keep their declared schedules in it. */
+    private static final String DECLARATIONS = "inlay.declared-jobs";
+
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before any method is called
     private CommandSpec spec;
@@ -52,7 +55,9 @@ public final class JobsCommand extends ApplicationCommand {
                 JOBS,
                 found -> output.print(
                         terminal(),
-                        found.objects("jobs"),
+                        found.objects("jobs").stream()
+                                .filter(job -> !DECLARATIONS.equals(job.text("name")))
+                                .toList(),
                         "NAME=name",
                         "SCHEDULE=schedule",
                         "DUE TIME=dueTime",
@@ -138,7 +143,7 @@ public final class JobsCommand extends ApplicationCommand {
     int runNow(@Parameters(paramLabel = "NAME", description = JOB) String name) {
         return call("POST", job(name, "run"), result -> {
             require(Boolean.parseBoolean(result.text("found")), missing(name));
-            succeed("'" + name + "' is due now");
+            succeed("'" + name + "' is due now, and runs unless it is paused");
         });
     }
 

@@ -2,11 +2,15 @@ package dev.inlay.internal.call;
 
 import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.InterruptibleCall;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -14,6 +18,9 @@ import reactor.core.scheduler.Schedulers;
 /** What every kind of background work goes through to call one method: admission, context, advice and the crash guard. Thread-safe. */
 public final class BackgroundMethod {
 
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundMethod.class);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final int SHOWN_FRAMES = 20;
     private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final WorkAdmission admission;
@@ -99,6 +106,19 @@ public final class BackgroundMethod {
     /** All steps, for a source that cannot tell a first delivery from a later one. */
     public <T> Mono<T> deliver(Supplier<String> id, Map<String, String> stored, Mono<T> call) {
         return admit(0, begin(id, inContext(stored, call)));
+    }
+
+    /** Logs an error unless it is cancelled in time. No further attempt begins beside a method that is still running. */
+    public Mono<Void> reportIgnoredStop(Thread interrupted) {
+        return Mono.delay(STOP_TIMEOUT, admission.time().uncontrolled().scheduler())
+                .doOnNext(late -> LOG.error(
+                        "{} was interrupted {} s ago by its timeout or a cancellation, but has not returned. Its job waits until it does (cure: give the call that blocks a timeout of its own). It is at {}",
+                        lane.limits.name(),
+                        STOP_TIMEOUT.toSeconds(),
+                        Stream.of(interrupted.getStackTrace())
+                                .limit(SHOWN_FRAMES)
+                                .toList()))
+                .then();
     }
 
     /** Runs code that calls the method and may block: on the method's executor, or else on the threads. A cancellation interrupts it. */

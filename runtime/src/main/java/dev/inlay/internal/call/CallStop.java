@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -14,20 +15,24 @@ public final class CallStop {
     private @Nullable Thread thread;
     private volatile @Nullable Throwable reason;
 
-    /** Fails the call with the first reason. */
-    public Mono<Void> on(Mono<Throwable> reasons, Mono<Void> call) {
+    /**
+     * Fails the call with the first reason.
+     *
+     * @param meanwhile gets the interrupted thread, and runs until the method has returned
+     */
+    public Mono<Void> on(Mono<Throwable> reasons, Mono<Void> call, Function<Thread, Mono<Void>> meanwhile) {
         return Mono.firstWithSignal(
-                reasons.flatMap(this::stop).then(Mono.never()),
+                reasons.flatMap(this::stop).flatMap(meanwhile).then(Mono.never()),
                 Ending.of(call, none -> {}, failure -> Objects.requireNonNullElse(reason, failure)));
     }
 
-    private synchronized Mono<Void> stop(Throwable cause) {
+    private synchronized Mono<Thread> stop(Throwable cause) {
         reason = cause;
         if (thread == null) {
             return Mono.error(cause);
         }
         thread.interrupt();
-        return Mono.empty();
+        return Mono.just(thread);
     }
 
     /** Runs the blocking part of the call on this thread. */

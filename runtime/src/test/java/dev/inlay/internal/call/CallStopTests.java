@@ -23,15 +23,16 @@ class CallStopTests {
             return seen.add(Thread.interrupted());
         }));
 
-        stop.on(reasons.asMono(), call.then()).subscribe(null, seen::add);
+        stop.on(reasons.asMono(), call.then(), thread -> Mono.fromRunnable(() -> seen.add(thread)))
+                .subscribe(null, seen::add);
 
-        assertThat(seen).containsExactly(true, reason);
+        assertThat(seen).containsExactly(Thread.currentThread(), true, reason);
     }
 
     @Test
     void a_stopped_publisher_is_cancelled() {
         List<Object> seen = new ArrayList<>();
-        stop.on(reasons.asMono(), Mono.<Void>never().doOnCancel(() -> seen.add("cancelled")))
+        stop.on(reasons.asMono(), Mono.<Void>never().doOnCancel(() -> seen.add("cancelled")), thread -> Mono.empty())
                 .subscribe(null, seen::add);
 
         reasons.tryEmitValue(reason);

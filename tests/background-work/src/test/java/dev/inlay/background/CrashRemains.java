@@ -47,10 +47,7 @@ record CrashRemains(BlockContext app) {
         byte[] stored = read("office||dapr.internal.jobs||app||" + name).bytes();
         Map<?, ?> job = Objects.requireNonNull(JsonCodec.standard().decode(stored, Map.class));
         long created = Micros.of(Instant.parse(String.valueOf(job.get("created"))));
-        count(
-                CrashGuard.KIND,
-                method + "/" + name + ":" + created + ":0",
-                "crashes=4".getBytes(StandardCharsets.UTF_8));
+        count(CrashGuard.KIND, method + "/" + name + ":" + created, "crashes=4".getBytes(StandardCharsets.UTF_8));
     }
 
     /** Takes over a workflow from an application in which its activity has begun and does not end. */

@@ -128,7 +128,7 @@ class StoredJobsTests {
         }
     }
 
-    /** The progress has no API. That the document is written back the same also lets the release read it after a rollback. */
+    /** The progress has no API. The document is written back with only one more field, which the release ignores after a rollback. */
     @ParameterizedTest
     @ValueSource(strings = {SQLITE, REDIS})
     void aJobContinuesWithItsProgressAndIsStoredAsTheReleaseStoredIt(String fixture) throws Exception {
@@ -138,7 +138,9 @@ class StoredJobsTests {
 
             await().atMost(LIMIT).until(() -> !store.text(REPORT_KEY).equals(before));
 
-            assertThat(store.text(REPORT_KEY)).isEqualTo(before.replace("\"attempts\":1", "\"attempts\":2"));
+            assertThat(store.text(REPORT_KEY))
+                    .isEqualTo(before.replace(
+                            "\"attempts\":1", "\"attempts\":2,\"retryAt\":\"2026-11-02T10:21:30.500Z\""));
         }
     }
 

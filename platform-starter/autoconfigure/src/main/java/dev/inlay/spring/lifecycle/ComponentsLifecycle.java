@@ -25,6 +25,7 @@ public final class ComponentsLifecycle implements RunningLifecycle, DisposableBe
     private final Duration stopTimeout;
     private final TimeSource time = TimeSource.system();
     private volatile boolean running;
+    private volatile boolean hasStarted;
 
     /**
      * @param starter provides the result of starting the runtime
@@ -38,9 +39,14 @@ public final class ComponentsLifecycle implements RunningLifecycle, DisposableBe
 
     @Override
     public void start() {
+        if (hasStarted && !running) {
+            LOG.error(
+                    "The application context was stopped and started again, but Inlay cannot start twice: no background work runs, and its clients fail (cure: create a new context; to hold jobs for a while, use JobClient.pause)");
+        }
         long startTime = time.nanoTime();
         starter.start(runtime).block();
         running = true;
+        hasStarted = true;
         LOG.debug(
                 "The main thread waited {} ms for components",
                 time.since(startTime).toMillis());

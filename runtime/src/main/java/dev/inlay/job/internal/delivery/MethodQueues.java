@@ -91,6 +91,11 @@ final class MethodQueues {
                 : !queue.hasBacklog() && room(target, queue) > 0;
     }
 
+    boolean hasCapacity(String target) {
+        MethodQueue queue = queues.get(target);
+        return queue != null && queue.capacity() > 0;
+    }
+
     private int room(String target, MethodQueue queue) {
         int window = pauses.hasMethod(target) || !dispatcher.accepts(target) ? 0 : queue.window(time.nanoTime());
         int limit = queue.concurrency() == 0 ? window : Math.min(window, permits.held(target));

@@ -32,7 +32,9 @@ final class RemovedMethods {
     private final LoopThread thread;
     private final TimeSource time;
     private final RateLimit warnings;
+    private final RateLimit workerWarnings;
     private final Map<String, Instant> nextChecks = new HashMap<>();
+    private boolean isOnlyReplica;
 
     RemovedMethods(JobStore store, Dispatcher dispatcher, MethodQueues methods, LoopThread thread, TimeSource time) {
         this.store = store;
@@ -41,6 +43,11 @@ final class RemovedMethods {
         this.thread = thread;
         this.time = time;
         this.warnings = new RateLimit(TIMEOUT, time);
+        this.workerWarnings = new RateLimit(WARNING_INTERVAL, time);
+    }
+
+    void setReplicas(int count) {
+        isOnlyReplica = count == 1;
     }
 
     /**
@@ -59,6 +66,7 @@ final class RemovedMethods {
             nextChecks.put(target, now.plus(RENEWAL_INTERVAL));
             String key = Documents.SEEN + target;
             if (isOffered) {
+                warnWithoutWorker(target);
                 store.documents()
                         .write(key, null, now.toString(), now.plus(TIMEOUT))
                         .onErrorComplete()
@@ -75,6 +83,15 @@ final class RemovedMethods {
                             reroute.accept(target);
                         }));
             }
+        }
+    }
+
+    private void warnWithoutWorker(String target) {
+        if (isOnlyReplica && !methods.hasCapacity(target) && workerWarnings.tryAcquire()) {
+            LoopThread.LOG.warn(
+                    "Jobs of the method '{}' are due, but no instance of {} runs that method (cure: unless it has an initial delay, start a worker with the same spring.application.name, or check inlay.jobs.include and inlay.jobs.exclude)",
+                    JobKeys.methodOf(target),
+                    JobKeys.nameOf(JobKeys.appOf(target)));
         }
     }
 

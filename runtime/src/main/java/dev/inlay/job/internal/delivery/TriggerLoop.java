@@ -216,6 +216,7 @@ public final class TriggerLoop {
     public void registered(long own, Set<Long> all) {
         thread.execute(() -> {
             permits.registered(own, all);
+            removed.setReplicas(all.size());
             methods.refillAll();
         });
     }

@@ -80,7 +80,10 @@ public final class BeanInvoker implements MethodInvoker {
         Mono<Void> call = Mono.deferContextual(subscriber -> {
             Ticket ticket = subscriber.get(Ticket.class);
             CallStop stop = new CallStop();
-            return stop.on(reasons(invocation, ticket).doOnNext(reason -> ticket.stop()), call(stop, arguments))
+            return stop.on(
+                            reasons(invocation, ticket).doOnNext(reason -> ticket.stop()),
+                            call(stop, arguments),
+                            background::reportIgnoredStop)
                     .doOnTerminate(ticket::releaseConnection)
                     .contextWrite(outer -> CallerContext.withScope(outer, invocation.scope()));
         });

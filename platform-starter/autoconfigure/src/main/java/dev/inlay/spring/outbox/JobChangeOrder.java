@@ -53,6 +53,10 @@ final class JobChangeOrder {
     private final Limiter statements =
             new Limiter("the changes of jobs in the outbox", 1, new QueueLimit(10_000, 8 << 20));
 
+    /** Lookups need no order among themselves. They leave most of a usual pool to the application. */
+    private final Limiter lookups =
+            new Limiter("the lookups of jobs in the outbox", 4, new QueueLimit(10_000, 8 << 20));
+
     JobChangeOrder(OutboxTable table, Runnable wakeRelay, TimeSource time) {
         this.table = table;
         this.wakeRelay = wakeRelay;
@@ -91,10 +95,11 @@ final class JobChangeOrder {
                 () -> (topics.isEmpty() ? !unstored.isEmpty() : topics.stream().anyMatch(unstored::containsKey))
                         || isRecent(topic)
                         || recentTopics.isIncomplete());
-        // A lookup whose caller has gone on would only delay the inserts behind it.
+        // A lookup whose caller has gone on would only delay those behind it.
         AtomicBoolean isAwaited = new AtomicBoolean(true);
-        Mono<Boolean> queued =
-                statements.run(topic.length(), Mono.defer(() -> isAwaited.get() ? lookup : Mono.empty()));
+        Mono<Boolean> queued = statements
+                .run(topic.length(), Mono.empty())
+                .then(lookups.run(topic.length(), Mono.defer(() -> isAwaited.get() ? lookup : Mono.empty())));
         return Mono.defer(() -> holdsConnection && overdue.get() > 0
                         ? Mono.<Boolean>empty()
                         : awaitBriefly(queued, holdsConnection))

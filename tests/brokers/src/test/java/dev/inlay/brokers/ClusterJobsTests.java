@@ -173,6 +173,11 @@ class ClusterJobsTests {
         return number("select count(*) from inlay_cluster_" + table);
     }
 
+    /** The table also has the history of the runs, which outlives the jobs. */
+    private long storedJobs() throws SQLException {
+        return number("select count(*) from inlay_cluster_jobs where queue <> 'document'");
+    }
+
     private static void until(Callable<Boolean> condition) {
         Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(LIMIT).until(condition);
     }
@@ -193,12 +198,12 @@ class ClusterJobsTests {
         CompletableFuture<Void> stopped = first.stop().toFuture();
         start(member());
         stop(second);
-        until(() -> rows("jobs") == 1);
+        until(() -> storedJobs() == 1);
         assertThat(stopped).isNotDone();
         release.tryEmitEmpty();
 
         assertThat(stopped).succeedsWithin(LIMIT);
-        assertThat(rows("jobs")).isZero();
+        assertThat(storedJobs()).isZero();
         assertThat(runs).hasSize(201).doesNotHaveDuplicates();
     }
 
@@ -221,7 +226,7 @@ class ClusterJobsTests {
 
         until(() -> runs.contains("lost"));
         release.tryEmitEmpty();
-        until(() -> rows("jobs") == 0);
+        until(() -> storedJobs() == 0);
         assertThat(runs).containsExactlyInAnyOrder("long-1", "long-2", "lost");
     }
 
@@ -240,7 +245,7 @@ class ClusterJobsTests {
             network.passReplies();
             network.cut();
             release.tryEmitEmpty();
-            until(() -> rows("jobs") == 0);
+            until(() -> storedJobs() == 0);
             stopRuntimes();
             runtimes.clear();
         }
@@ -265,7 +270,7 @@ class ClusterJobsTests {
         stop(first);
         host();
 
-        until(() -> rows("jobs") == 0);
+        until(() -> storedJobs() == 0);
         assertThat(runs).hasSize(20).doesNotHaveDuplicates();
     }
 
@@ -320,7 +325,7 @@ class ClusterJobsTests {
                 .singleElement()
                 .returns(next.toString(), Job::dueTime)
                 .returns(4, Job::repeats);
-        assertThat(rows("jobs") + rows("members")).isZero();
+        assertThat(storedJobs() + rows("members")).isZero();
         assertThat(runs).containsExactly("report");
     }
 
@@ -336,7 +341,7 @@ class ClusterJobsTests {
 
             stop(member);
 
-            until(() -> rows("jobs") == 0);
+            until(() -> storedJobs() == 0);
             assertThat(jobs(successor))
                     .singleElement()
                     .returns(next.toString(), Job::dueTime)

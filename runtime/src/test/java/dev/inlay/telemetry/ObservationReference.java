@@ -14,7 +14,8 @@ final class ObservationReference {
             ## Counters and gauges
 
             Inlay registers these meters in the application's `MeterRegistry`. Each replica reports what it has seen itself, so
-            add up the replicas, except for the gauges of the cluster. Reading a meter causes no I/O. A series appears when it
+            add up the replicas, except for the gauges of the cluster. Reading a meter causes no I/O. The [gauges of jobs](../monitoring.md)
+            are an exception to both rules. A series appears when it
             first changes, unless the table says otherwise. After 200 different topics, actor types or workflow names, further
             ones have the value `OTHER`.
 
@@ -23,6 +24,11 @@ final class ObservationReference {
             | `inlay.workflow.ended` | counter | `status`, `workflow.name` | Workflows that have ended. The status is `completed`, `failed` or `terminated`. |
             | `inlay.workflow.stuck` | gauge | `reason` | [Workflows that cannot go on](workflow-telemetry.md#stuck-workflows). |
             | `inlay.actor.stuck` | gauge | `actor.type` | Actors whose method, reminder or timer has been running for more than 30 seconds. |
+            | `inlay.jobs.duration` | timer | `method` | The duration of each attempt on this instance. |
+            | `inlay.jobs.failures` | counter | `method` | The attempts on this instance that have failed or timed out. |
+            | `inlay.jobs.lateness` | timer | `method` | The time from the due time to the start of the first attempt. |
+            | `inlay.jobs.backlog` | gauge | `method` | The due jobs that wait for their turn, on all instances together. It is `NaN` if the scheduler does not report it, as with Dapr's. |
+            | `inlay.jobs.last.success` | gauge | `method` | The end of the latest successful run on any instance, in seconds since the epoch. It is `NaN` if the instance knows of none. |
             | `inlay.triggers.failed` | counter | `kind` | [Triggers that have used up their attempts](../jobs.md#failed-triggers). The kind is `job` or `reminder`. Both series exist from the start. |
             | `inlay.pubsub.dead.letters` | counter | `component`, `operation` | Events that Inlay has published to a dead letter topic. The operation is the topic of the subscription. Events that a broker moves to its own dead letter queue are not counted. |
             | `inlay.bindings.dead.letters` | counter | `component` | Events of an input binding that Inlay has sent to its `deadLetterBinding`. |

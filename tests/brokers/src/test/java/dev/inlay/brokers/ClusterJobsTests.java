@@ -175,7 +175,7 @@ class ClusterJobsTests {
 
     /** The table also has the history of the runs, which outlives the jobs. */
     private long storedJobs() throws SQLException {
-        return number("select count(*) from inlay_cluster_jobs where queue <> 'document'");
+        return number("select count(*) from inlay_cluster_jobs where queue not like '%document'");
     }
 
     private static void until(Callable<Boolean> condition) {

@@ -36,6 +36,7 @@ final class JobChangeOrder {
     private static final String SOME_JOB = "";
 
     private final OutboxTable table;
+    private final JobChangeLookups lookups;
     private final Runnable wakeRelay;
     private final TimeSource time;
     private final RecentKeys recentTopics;
@@ -53,12 +54,9 @@ final class JobChangeOrder {
     private final Limiter statements =
             new Limiter("the changes of jobs in the outbox", 1, new QueueLimit(10_000, 8 << 20));
 
-    /** Lookups need no order among themselves. They leave most of a usual pool to the application. */
-    private final Limiter lookups =
-            new Limiter("the lookups of jobs in the outbox", 4, new QueueLimit(10_000, 8 << 20));
-
     JobChangeOrder(OutboxTable table, Runnable wakeRelay, TimeSource time) {
         this.table = table;
+        this.lookups = new JobChangeLookups(table);
         this.wakeRelay = wakeRelay;
         this.time = time;
         this.recentTopics = new RecentKeys(time);
@@ -89,17 +87,17 @@ final class JobChangeOrder {
     /** Whether a change of the same job waits. If the table does not tell in time, whether this instance may have just stored one. */
     Mono<Boolean> mayConflict(String topic, boolean isTableKnown, boolean holdsConnection) {
         List<String> topics = topic.equals(JobOutbox.ANY_JOB) ? List.of() : List.of(topic, JobOutbox.ANY_JOB);
-        Mono<Boolean> lookup = (isTableKnown ? Mono.just(true) : table.exists())
-                .flatMap(exists -> exists ? table.hasTopic(JobChanges.DESTINATION, topics) : Mono.just(false));
+        Mono<Boolean> hasTable = isTableKnown ? Mono.just(true) : table.exists();
         Mono<Boolean> guess = Mono.fromSupplier(
                 () -> (topics.isEmpty() ? !unstored.isEmpty() : topics.stream().anyMatch(unstored::containsKey))
                         || isRecent(topic)
                         || recentTopics.isIncomplete());
         // A lookup whose caller has gone on would only delay those behind it.
         AtomicBoolean isAwaited = new AtomicBoolean(true);
+        // Only the check of the table takes a turn, which is after the earlier inserts.
         Mono<Boolean> queued = statements
-                .run(topic.length(), Mono.empty())
-                .then(lookups.run(topic.length(), Mono.defer(() -> isAwaited.get() ? lookup : Mono.empty())));
+                .run(topic.length(), Mono.defer(() -> isAwaited.get() ? hasTable : Mono.empty()))
+                .flatMap(exists -> exists ? lookups.hasChange(topic) : Mono.just(false));
         return Mono.defer(() -> holdsConnection && overdue.get() > 0
                         ? Mono.<Boolean>empty()
                         : awaitBriefly(queued, holdsConnection))

@@ -120,9 +120,7 @@ final class OutboxTable {
         return schema.isSupported()
                 .flatMap(isSupported -> isSupported ? exists() : Mono.just(false))
                 .flatMap(exists -> exists
-                        ? Flux.fromArray(pubsubs)
-                                .concatMap(pubsub -> hasTopic(pubsub, List.of()))
-                                .reduce(false, Boolean::logicalOr)
+                        ? Flux.fromArray(pubsubs).concatMap(this::hasEvents).reduce(false, Boolean::logicalOr)
                         : Mono.just(false));
     }
 
@@ -208,15 +206,21 @@ final class OutboxTable {
                 .map(counts -> counts.get(0) > 0);
     }
 
-    /** Whether an event with one of the topics waits, rejected or not. Without topics, whether any event does. */
-    Mono<Boolean> hasTopic(String pubsub, List<String> topics) {
-        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub));
-        String sql = "SELECT COUNT(*) AS events FROM " + name + " WHERE app = :app AND pubsub = :pubsub";
-        if (!topics.isEmpty()) {
-            sql += " AND topic IN (:topics)";
-            values.put("topics", topics);
-        }
-        return database.query(sql, values, row -> row.number("events")).map(counts -> counts.get(0) > 0);
+    /** Whether any event waits, rejected or not. */
+    Mono<Boolean> hasEvents(String pubsub) {
+        return database.query(
+                        "SELECT COUNT(*) AS events FROM " + name + " WHERE app = :app AND pubsub = :pubsub",
+                        Map.of("app", app, "pubsub", pubsub),
+                        row -> row.number("events"))
+                .map(counts -> counts.get(0) > 0);
+    }
+
+    /** Those of the topics for which an event waits, rejected or not. */
+    Mono<List<String>> topicsWithEvents(String pubsub, List<String> topics) {
+        return database.query(
+                "SELECT DISTINCT topic FROM " + name + " WHERE app = :app AND pubsub = :pubsub AND topic IN (:topics)",
+                Map.of("app", app, "pubsub", pubsub, "topics", topics),
+                row -> row.text("topic"));
     }
 
     /** Reads events that are rejected. */

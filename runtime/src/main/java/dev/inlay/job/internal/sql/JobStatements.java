@@ -11,11 +11,13 @@ import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that store, read and delete jobs by their keys, in whichever queue they are. */
@@ -24,6 +26,7 @@ public final class JobStatements {
     private final JobScope scope;
     private final JobRows rows;
     private final String create;
+    private final String createUnlessVisible;
     private final String replace;
     private final String get;
     private final String getWithProgress;
@@ -41,6 +44,9 @@ public final class JobStatements {
         String withKey = " from " + scope.jobs() + " where job_key = ?";
         String inRange = " from " + scope.jobs() + JobRows.IN_RANGE;
         this.create = insert + " on conflict (job_key) do nothing";
+        this.createUnlessVisible = "insert into " + scope.jobs() + " (" + JobRows.ALL
+                + ") select ?, ?, ?, ?, ?, ?, ?, ?, ?, ? where not exists (select 1" + withKey
+                + ") on conflict (job_key) do nothing";
         this.replace = insert + JobRows.OR_REPLACE;
         this.get = "select " + JobRows.JOB + withKey;
         this.getWithProgress = "select " + JobRows.TRIGGER + ", data" + withKey;
@@ -55,6 +61,13 @@ public final class JobStatements {
 
     Update create(Trigger first, Supplier<String> queue, @Nullable Any data, boolean overwrite) {
         return new Update(overwrite ? replace : create, () -> rows.values(first, queue.get(), data));
+    }
+
+    /** Keeps an existing job, and does not wait for a transaction that is changing that job, as {@code on conflict} alone would. */
+    Update createWithoutWaiting(Trigger first, Supplier<String> queue, @Nullable Any data) {
+        return new Update(createUnlessVisible, () -> Stream.concat(
+                        Arrays.stream(rows.values(first, queue.get(), data)), Stream.of(scope.stored(first.key())))
+                .toArray());
     }
 
     /** Schedules jobs with their progress, in place of those with the same keys. */

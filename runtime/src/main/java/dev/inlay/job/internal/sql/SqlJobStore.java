@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +42,8 @@ public class SqlJobStore implements JobStore {
     private final Database renewals;
     private final JobWriter writes;
 
-    /** No other write can wait for a new task without a key, so its caller need not wait for claims and results either. */
-    private final JobWriter newTasks;
+    /** Only inserts rows, so that a caller need not wait for the claims and results of other jobs. */
+    private final JobWriter newJobs;
 
     private final JobReader reads;
     private final JobReader loads;
@@ -63,7 +64,7 @@ public class SqlJobStore implements JobStore {
     private volatile boolean hasOtherServer;
 
     /**
-     * Creates a store that holds at most two connections of the database at a time, and one more to enqueue tasks. The
+     * Creates a store that holds at most two connections of the database at a time, and one more to insert jobs. The
      * caller closes the pools.
      *
      * @param renewals another pool to the same server, which gets only short statements. If it is the same database, as it must be for
@@ -79,7 +80,7 @@ public class SqlJobStore implements JobStore {
         this.database = database;
         this.renewals = renewals;
         this.writes = new JobWriter(database);
-        this.newTasks = scope.isPostgres() ? new JobWriter(database) : writes;
+        this.newJobs = scope.isPostgres() ? new JobWriter(database) : writes;
         this.reads = new JobReader(database);
         this.loads = loadsApart ? new JobReader(database) : reads;
         this.jobs = new JobStatements(scope);
@@ -167,15 +168,25 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> create(Trigger first, boolean isDue, @Nullable Any data, boolean overwrite) {
-        Update insert = jobs.create(first, () -> isDue ? queueOfDue(first) : JobRows.SCHEDULED, data, overwrite);
-        String name = first.job().getName();
-        boolean isNewTask = !overwrite
-                && !JobKeys.isActorTarget(first.target())
-                && TaskNames.methodOf(name) != null
-                && !TaskNames.hasKey(name);
-        return (isNewTask ? newTasks : writes)
-                .update(insert, data == null ? 0 : data.getSerializedSize())
-                .map(changed -> changed > 0);
+        Supplier<String> queue = () -> isDue ? queueOfDue(first) : JobRows.SCHEDULED;
+        long bytes = data == null ? 0 : data.getSerializedSize();
+        Update create = jobs.create(first, queue, data, overwrite);
+        Mono<Long> changed;
+        if (!overwrite && hasUniqueName(first)) {
+            changed = newJobs.update(create, bytes);
+        } else if (scope.isPostgres() && isDue && JobKeys.isMethodTarget(first.target())) {
+            // A job that is due at once seldom replaces another one.
+            changed = newJobs.update(jobs.createWithoutWaiting(first, queue, data), bytes)
+                    .flatMap(inserted -> inserted > 0 ? Mono.just(inserted) : writes.update(create, bytes));
+        } else {
+            changed = writes.update(create, bytes);
+        }
+        return changed.map(rows -> rows > 0);
+    }
+
+    private static boolean hasUniqueName(Trigger job) {
+        String name = job.job().getName();
+        return !JobKeys.isActorTarget(job.target()) && TaskNames.methodOf(name) != null && !TaskNames.hasKey(name);
     }
 
     private String queueOfDue(Trigger first) {
@@ -280,6 +291,6 @@ public class SqlJobStore implements JobStore {
 
     /** Rejects further reads and writes, and completes after those that are waiting. */
     public Mono<Void> drain() {
-        return Mono.when(writes.close(), newTasks.close(), reads.close(), loads.close());
+        return Mono.when(writes.close(), newJobs.close(), reads.close(), loads.close());
     }
 }

@@ -3,17 +3,20 @@ package dev.inlay.spring.outbox;
 import dev.inlay.internal.sql.Sql;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import java.sql.Connection;
-import java.sql.SQLException;
+import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
 import reactor.core.publisher.Mono;
 
 /** The transaction is that of the thread. */
-record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc) implements TaskDatabase {
+record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc, boolean isRouted) implements TaskDatabase {
 
-    JdbcTaskDatabase(JdbcDatabase database) {
-        this(database, new JdbcTemplate(database.dataSource()));
+    JdbcTaskDatabase(JdbcDatabase database, List<PlatformTransactionManager> managers) {
+        this(
+                database,
+                new JdbcTemplate(database.dataSource()),
+                managers.stream().anyMatch(manager -> Pools.mayRoute(manager, database.dataSource())));
     }
 
     @Override
@@ -33,14 +36,5 @@ record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc) implements Tas
     @Override
     public <T> Mono<T> await(Mono<T> work) {
         return SideCalls.onCallerThread(work, "a call of enqueue");
-    }
-
-    @Override
-    public boolean isRouted() {
-        try {
-            return database.dataSource().isWrapperFor(AbstractRoutingDataSource.class);
-        } catch (SQLException unsupported) {
-            return false;
-        }
     }
 }

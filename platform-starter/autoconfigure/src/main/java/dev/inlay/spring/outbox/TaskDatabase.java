@@ -7,6 +7,6 @@ interface TaskDatabase extends TaskTable.Caller {
 
     SqlDatabase database();
 
-    /** Whether its connections lead to several databases. */
+    /** Whether its connections may lead to several databases or schemas. */
     boolean isRouted();
 }

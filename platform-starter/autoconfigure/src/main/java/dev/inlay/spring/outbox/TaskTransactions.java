@@ -6,6 +6,8 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.Job;
 import java.util.List;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
@@ -20,17 +22,22 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
     private final boolean hasJobsInPostgres;
 
     TaskTransactions(
-            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInPostgres) {
-        this.databases = SingletonSupplier.of(
-                () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
+            Supplier<List<SqlDatabase>> databases,
+            ObjectProvider<PlatformTransactionManager> managers,
+            JobChanges changes,
+            TaskOutbox outbox,
+            boolean hasJobsInPostgres) {
+        this.databases = SingletonSupplier.of(() -> databases.get().stream()
+                .map(database -> forTasks(database, managers))
+                .toList());
         this.changes = changes;
         this.outbox = outbox;
         this.hasJobsInPostgres = hasJobsInPostgres;
     }
 
-    private static TaskDatabase forTasks(SqlDatabase database) {
+    private static TaskDatabase forTasks(SqlDatabase database, ObjectProvider<PlatformTransactionManager> managers) {
         return database instanceof JdbcDatabase jdbc
-                ? new JdbcTaskDatabase(jdbc)
+                ? new JdbcTaskDatabase(jdbc, managers.stream().toList())
                 : new R2dbcTaskDatabase((R2dbcDatabase) database);
     }
 

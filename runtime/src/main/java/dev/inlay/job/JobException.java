@@ -4,6 +4,7 @@ import dev.inlay.error.ErrorCode.GrpcStatus;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.JobError;
+import dev.inlay.internal.failure.CallerErrors;
 import dev.inlay.scheduler.JobSchedulerException;
 
 /** A failed call of the scheduler. The status depends on the reason only if a job was scheduled, as in Dapr. */
@@ -12,7 +13,12 @@ final class JobException extends InlayException {
     private static final long serialVersionUID = 1;
 
     private JobException(JobError code, int httpStatus, GrpcStatus grpcStatus, JobSchedulerException cause) {
-        super(code, httpStatus, grpcStatus, code.text(ErrorMessages.of(cause)), cause);
+        this(code, httpStatus, grpcStatus, code.text(ErrorMessages.of(cause)), cause);
+    }
+
+    private JobException(
+            JobError code, int httpStatus, GrpcStatus grpcStatus, String text, JobSchedulerException cause) {
+        super(code, httpStatus, grpcStatus, text, cause);
     }
 
     static JobException of(JobError code, JobSchedulerException cause) {
@@ -25,6 +31,13 @@ final class JobException extends InlayException {
             case UNAVAILABLE -> new JobException(code, 503, GrpcStatus.UNAVAILABLE, cause);
             case DISABLED, FAILED -> new JobException(code, code.httpStatus(), code.grpcStatus(), cause);
         };
+    }
+
+    /** For an operation that Dapr has no text for. */
+    static InlayException of(JobError code, String attempt, JobSchedulerException cause) {
+        InlayException explained = CallerErrors.explain(of(code, cause), attempt);
+        return new JobException(
+                code, explained.httpStatus(), explained.grpcStatus(), ErrorMessages.of(explained), cause);
     }
 
     /** Whether there is already a job with the same name. */

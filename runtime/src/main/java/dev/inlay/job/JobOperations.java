@@ -122,7 +122,6 @@ record JobOperations(JobRegistry registry) {
 
     private static <T> Mono<T> explained(String verb, String name, JobError code, Mono<T> call) {
         return call.onErrorMap(
-                JobSchedulerException.class,
-                error -> DefaultJobClient.explain(verb, name, JobException.of(code, error)));
+                JobSchedulerException.class, error -> JobException.of(code, verb + " the job '" + name + "'", error));
     }
 }

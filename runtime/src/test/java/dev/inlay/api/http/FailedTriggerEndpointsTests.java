@@ -134,7 +134,7 @@ class FailedTriggerEndpointsTests {
     void aJobOfAnyNameIsPausedResumedRunAndCancelled(String name) {
         String job = "jobs/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
-        assertThat(call(HttpMethod.POST, job + "/pause")).contains("no job or job method");
+        assertThat(call(HttpMethod.POST, job + "/pause")).contains("could not pause the job", "no job or job method");
         jobs.schedule(name, JobOptions.after(Duration.ofDays(1)));
         assertThat(call(HttpMethod.GET, job)).contains("dueTime");
 

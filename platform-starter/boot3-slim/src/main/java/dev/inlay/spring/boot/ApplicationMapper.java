@@ -65,6 +65,11 @@ final class ApplicationMapper {
                         .anyMatch(this::hasOwnBean);
     }
 
+    /** Whether {@link #isIntended} misses a mapper, because it must not create a {@code FactoryBean} to learn its type. */
+    boolean isOfLaterFactory() {
+        return names(ObjectMapper.class).length == 0 && find() != null;
+    }
+
     /** False if only a builder or customizer speaks for the mapper: a library may define one whenever it finds spring-web. */
     boolean isCertain() {
         return loader.getResource(COMPLETE_STARTER) == null

@@ -70,9 +70,12 @@ public class InlayJacksonAutoConfiguration {
         }
         LOG.warn(
                 "Inlay writes state, events, calls and job data without the application's Jackson settings and modules,"
-                        + " because the application has no ObjectMapper or web stack of its own. It reads both formats. Set"
+                        + " because {}. It reads both formats. Set"
                         + " inlay.json-mapper=standard to keep this, or inlay.json-mapper=application to write with the settings"
-                        + " (see docs/starter.md#json)");
+                        + " (see docs/starter.md#json)",
+                application.isOfLaterFactory()
+                        ? "its ObjectMapper comes from a FactoryBean"
+                        : "the application has no ObjectMapper or web stack of its own");
         return TwoFormatCodec.of(Mapper.STANDARD, standard, codec(application.findOrBuild()));
     }
 

@@ -12,7 +12,7 @@ public interface JobContext {
     /**
      * Returns the context of the job that this thread runs. A method that returns a publisher must ask before it returns.
      *
-     * @return the context. If the method was called directly, as in a unit test, the context has an empty name and ignores progress
+     * @return the context. If the method was called directly, as in a unit test, the context has an empty name and stores nothing
      */
     static JobContext current() {
         return ActiveRun.current();
@@ -48,4 +48,12 @@ public interface JobContext {
      * @param message a text for people, of which 200 characters are kept
      */
     void progress(long done, long total, String message);
+
+    /**
+     * Adds a line to {@linkplain JobRun#log the log of this run} in the history, but not to the log of the application. The call does not
+     * wait for the store. The history keeps the latest lines: about 100 short ones, or 8 long ones.
+     *
+     * @param message a text for people, of which 1,000 characters are kept
+     */
+    void log(String message);
 }

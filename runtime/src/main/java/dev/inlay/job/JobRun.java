@@ -2,6 +2,7 @@ package dev.inlay.job;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param instance the host name and the process id of the instance
  * @param progress what the method has last reported to its {@link JobContext}, or {@code null}
  * @param failure the exception with its causes and the top of their stack traces, or {@code null} unless the attempt has failed
+ * @param log the latest lines that the method has passed to {@link JobContext#log}, the oldest first
  */
 public record JobRun(
         String id,
@@ -30,7 +32,13 @@ public record JobRun(
         Duration duration,
         String instance,
         @Nullable Progress progress,
-        @Nullable String failure) {
+        @Nullable String failure,
+        List<LogLine> log) {
+
+    /** Copies the log. A stored run may have none. */
+    public JobRun {
+        log = log == null ? List.of() : List.copyOf(log);
+    }
 
     /** Whether and how an attempt has ended. */
     public enum State {
@@ -54,4 +62,12 @@ public record JobRun(
      * @param message a text for people, which may be empty
      */
     public record Progress(long done, long total, String message) {}
+
+    /**
+     * A line in the log of a run.
+     *
+     * @param time when the method has written the line
+     * @param message the text of the line
+     */
+    public record LogLine(Instant time, String message) {}
 }

@@ -18,7 +18,7 @@ public record JsonApi(ApiConnection api, String appId, String routes) {
     /** A runtime waits 30 seconds for a worker or its store, and a forced purge does so several times. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Asks a runtime for its app id. Empty if it does not tell, as when its API rules deny the metadata. */
+    /** Asks a runtime for its app id. Empty if it does not answer, as when its API rules deny the metadata. */
     static Optional<String> appIdOf(ApiConnection api) throws FailedRequestException {
         ApiResponse response = api.send("GET", "v1.0/metadata", "application/json", new byte[0], TIMEOUT);
         return Optional.of(Cells.printable(json(response).text("id"))).filter(id -> !id.isEmpty());

@@ -17,7 +17,7 @@ final class JobOutput {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "short",
-            description = "One of: short, wide (whole failures), json, yaml. Default: ${DEFAULT-VALUE}.")
+            description = "One of: short, wide (logs and whole failures), json, yaml. Default: ${DEFAULT-VALUE}.")
     private Format format = Format.SHORT;
 
     /** @param columns each {@code NAME=field} */
@@ -27,7 +27,9 @@ final class JobOutput {
                 Cells.columns(columns),
                 objects.stream().map(this::row).toList());
         if (format == Format.WIDE) {
-            objects.stream().filter(run -> run.has("failure")).forEach(run -> printFailure(terminal, run));
+            objects.stream()
+                    .filter(run -> run.has("failure") || run.has("log"))
+                    .forEach(run -> printOutput(terminal, run));
         }
     }
 
@@ -58,9 +60,11 @@ final class JobOutput {
                 Cells.shortened(progress.text("message")));
     }
 
-    private static void printFailure(Terminal terminal, JsonObject run) {
+    private static void printOutput(Terminal terminal, JsonObject run) {
         terminal.out().println();
         terminal.heading(Cells.printable(run.text("job") + ", attempt " + run.text("attempt") + ":"));
+        run.objects("log").forEach(line -> terminal.out()
+                .println("  " + Cells.time(line.time("time")) + " " + Cells.printable(line.text("message"))));
         run.text("failure").lines().forEach(line -> terminal.out().println("  " + Cells.printable(line)));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
@@ -88,8 +89,8 @@ public record InlayProperties(
         @DefaultValue Workflows workflows,
         @DefaultValue("1") int defaults,
         @Nullable Boolean exactJson,
-        @DefaultValue Jobs jobs,
-        @DefaultValue Background background) {
+        @DefaultValue @NestedConfigurationProperty JobProperties jobs,
+        @DefaultValue @NestedConfigurationProperty BackgroundProperties background) {
 
     @ConstructorBinding
     public InlayProperties {}
@@ -157,14 +158,8 @@ public record InlayProperties(
                 workflows,
                 1,
                 null,
-                new Jobs(null, List.of("*"), List.of(), new JobHistory(Duration.ofDays(7), DataSize.ofMegabytes(2))),
-                new Background(
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        new BackgroundContext(List.of(), List.of(), List.of(), DataSize.ofKilobytes(2))));
+                JobProperties.DEFAULTS,
+                BackgroundProperties.DEFAULTS);
     }
 
     /** Properties with the default settings of workflows. */
@@ -788,79 +783,4 @@ public record InlayProperties(
             @Nullable Integer concurrency,
             @Nullable Integer perKey,
             @Nullable String rate) {}
-
-    /**
-     * Settings of jobs.
-     *
-     * @param springCron Whether the cron expression of a Job annotation has the meaning that it has in Spring's Scheduled
-     *     annotation. Defaults to false, but to true with inlay.defaults=2.
-     * @param include Names of the job methods that this instance runs. A name may end with *.
-     * @param exclude Names of the job methods that this instance does not run, even if they are included. A name may end
-     *     with *. With * alone, the instance only enqueues jobs.
-     * @param history Limits of the history of runs.
-     */
-    public record Jobs(
-            @Nullable Boolean springCron,
-            @DefaultValue("*") List<String> include,
-            @DefaultValue List<String> exclude,
-            @DefaultValue JobHistory history) {}
-
-    /**
-     * Limits of the history of the runs of jobs.
-     *
-     * @param maxAge How long a run of a job is kept in the history.
-     * @param maxSize Maximum size of the history of each job method; 0 keeps no runs.
-     */
-    public record JobHistory(
-            @DefaultValue("7d") Duration maxAge,
-            @DefaultValue("2MB") DataSize maxSize) {}
-
-    /**
-     * Settings of background work: jobs, reminders, listeners, bindings and activities.
-     *
-     * @param concurrency Maximum number of calls of one blocking method that this instance runs at a time for background
-     *     work. Defaults to 64 for durable methods and with inlay.defaults=2.
-     * @param connections Maximum number of background calls that use database transactions at a time; 0 for no limit.
-     *     Defaults to a share of the connection pool.
-     * @param keepAlive Whether an application with background work keeps running without a web server. Defaults to false,
-     *     but to true with inlay.defaults=2.
-     * @param springAdvice Whether Inlay waits for an asynchronous method that returns nothing, and begins the transaction of an activity
-     *     inside of the advice that precedes it. Defaults to false, but to true with inlay.defaults=2.
-     * @param strict Whether a background method that the proxy of its bean cannot intercept stops the start. Otherwise it
-     *     causes a warning. Defaults to false, but to true with inlay.defaults=2.
-     * @param context Values of the caller's context that are stored with the work.
-     */
-    public record Background(
-            @Nullable Integer concurrency,
-            @Nullable Integer connections,
-            @Nullable Boolean keepAlive,
-            @Nullable Boolean springAdvice,
-            @Nullable Boolean strict,
-            @DefaultValue BackgroundContext context) {
-
-        /** @throws IllegalArgumentException if the concurrency is not positive, or the number of connections is negative */
-        public Background {
-            if (concurrency != null && concurrency < 1) {
-                throw new IllegalArgumentException("concurrency is " + concurrency + " (expected: at least 1)");
-            }
-            if (connections != null && connections < 0) {
-                throw new IllegalArgumentException(
-                        "connections is " + connections + " (expected: at least 1, or 0 for no limit)");
-            }
-        }
-    }
-
-    /**
-     * Values of the caller's context that are stored with background work, and restored when it runs.
-     *
-     * @param mdc Keys of the MDC that are stored with background work.
-     * @param baggage Names of the baggage fields that are stored with background work.
-     * @param threadLocals Keys of the thread-locals in Micrometer's ContextRegistry that are stored with background work.
-     * @param maxSize Maximum size of the context that is stored with one piece of work.
-     */
-    public record BackgroundContext(
-            @DefaultValue List<String> mdc,
-            @DefaultValue List<String> baggage,
-            @DefaultValue List<String> threadLocals,
-            @DefaultValue("2KB") DataSize maxSize) {}
 }

@@ -162,6 +162,16 @@ final class JobControlEndpoints implements HttpBlock {
         if (run.failure() != null) {
             json.writeStringField("failure", run.failure());
         }
+        if (!run.log().isEmpty()) {
+            json.writeArrayFieldStart("log");
+            for (JobRun.LogLine line : run.log()) {
+                json.writeStartObject();
+                json.writeStringField("time", line.time().toString());
+                json.writeStringField("message", line.message());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+        }
         json.writeEndObject();
     }
 }

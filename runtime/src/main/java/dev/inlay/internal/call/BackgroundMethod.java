@@ -49,6 +49,10 @@ public final class BackgroundMethod {
     /** See {@link MethodInvoker#capacity}. */
     public int capacity() {
         int places = lane.limits.concurrency() == Integer.MAX_VALUE ? MethodLimits.ORIGINAL : lane.limits.concurrency();
+        WorkerLimit workers = lane.limits.workers();
+        if (workers != null) {
+            places = Math.min(places, workers.limit);
+        }
         ConnectionShare share = lane.connections;
         return share == null ? places : Math.min(places, Math.max(share.limit, share.poolSize));
     }
@@ -103,7 +107,7 @@ public final class BackgroundMethod {
         return true;
     }
 
-    /** All steps, for a source that cannot tell a first delivery from a later one. */
+    /** All steps, for a source that cannot distinguish a first delivery from a later one. */
     public <T> Mono<T> deliver(Supplier<String> id, Map<String, String> stored, Mono<T> call) {
         return admit(0, begin(id, inContext(stored, call)));
     }

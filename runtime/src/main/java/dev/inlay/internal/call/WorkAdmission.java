@@ -75,7 +75,13 @@ public final class WorkAdmission {
             boolean hasBegun,
             @Nullable ConnectionShare connections,
             long number,
-            Sinks.Empty<Void> granted) {}
+            Sinks.Empty<Void> granted) {
+
+        /** How much its method already has of what the methods compete for: workers, or else connections. */
+        int share() {
+            return hasBegun || ticket.lane.limits.workers() == null ? ticket.lane.held : ticket.lane.running;
+        }
+    }
 
     TimeSource time() {
         return time;
@@ -108,6 +114,11 @@ public final class WorkAdmission {
     }
 
     private boolean hasPlace(Lane lane) {
+        WorkerLimit workers = lane.limits.workers();
+        if (workers != null && workers.running >= workers.limit) {
+            return false;
+        }
+
         // If all calls wait for workflows, those may need a further call of this method.
         return (lane.running < lane.limits.concurrency() || lane.awaiting == lane.running)
                 && (!lane.limits.takesThread() || threads < SHARED_THREADS || lane.running < GUARANTEED_THREADS);
@@ -140,6 +151,10 @@ public final class WorkAdmission {
             lane.running += sign;
             lane.awaiting += ticket.awaitedWorkflows > 0 ? sign : 0;
             threads += lane.limits.takesThread() ? sign : 0;
+            WorkerLimit workers = lane.limits.workers();
+            if (workers != null) {
+                workers.running += sign;
+            }
         }
         ConnectionShare share = ticket.connection;
         if (share != null) {
@@ -219,15 +234,15 @@ public final class WorkAdmission {
         granted.forEach(request -> request.granted().tryEmitEmpty());
     }
 
-    /** Methods without a connection take turns. Among the others, priority decides, and then the smaller share. */
+    /** Methods without a share take turns. Among the others, priority decides, and then the smaller share. */
     private @Nullable Request next() {
         Request best = null;
         for (Lane lane : backlog) {
             Request first = lane.requests.first();
             if (fits(first.ticket(), first.connections())) {
-                if (lane.held == 0) {
+                if (first.share() == 0) {
                     return first;
-                } else if (best == null || precedes(first.ticket(), best.ticket())) {
+                } else if (best == null || precedes(first, best)) {
                     best = first;
                 }
             }
@@ -235,8 +250,9 @@ public final class WorkAdmission {
         return best;
     }
 
-    private static boolean precedes(Ticket one, Ticket other) {
-        return one.priority == other.priority ? one.lane.held < other.lane.held : one.priority > other.priority;
+    private static boolean precedes(Request one, Request other) {
+        int byPriority = Integer.compare(one.ticket().priority, other.ticket().priority);
+        return byPriority == 0 ? one.share() < other.share() : byPriority > 0;
     }
 
     /** Transactions may wait for each other in a way that cannot be seen, and have worked with the whole pool. */

@@ -267,7 +267,7 @@ public final class DeclaredJobs {
                 && (schedule.equals(declared.schedule()) || schedule.equals(inSyntaxOfDapr(declared.schedule())));
     }
 
-    /** Not every scheduler tells an invalid job from another failure. */
+    /** Not every scheduler distinguishes an invalid job from another failure. */
     private static boolean isRefusal(Throwable error) {
         return hasReason(error, Reason.INVALID) || hasReason(error, Reason.FAILED);
     }

@@ -123,7 +123,7 @@ class CrashGuardTests {
     void only_the_head_of_a_backlog_is_counted() {
         CrashGuard guard = restart();
         BackgroundMethod method = new BackgroundMethod(
-                new MethodLimits("method", 1, true, null, true),
+                new MethodLimits("method", 1, true, null, true, null),
                 new NoAdvice(),
                 new WorkAdmission(TimeSource.of(clock)),
                 StoredContext.NONE,

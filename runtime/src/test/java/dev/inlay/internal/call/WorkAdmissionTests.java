@@ -21,7 +21,7 @@ class WorkAdmissionTests {
     private final ConnectionShare share = new ConnectionShare(1, 2);
 
     private WorkAdmission.Lane method(@Nullable ConnectionShare connections, boolean isFirm) {
-        return new WorkAdmission.Lane(new MethodLimits("method", 10, true, connections, isFirm));
+        return new WorkAdmission.Lane(new MethodLimits("method", 10, true, connections, isFirm, null));
     }
 
     private Ticket call(WorkAdmission.Lane lane, int priority) {
@@ -91,5 +91,21 @@ class WorkAdmissionTests {
         assertThat(timeout).isNotDone();
         clock.advanceTimeBy(Duration.ofSeconds(1));
         assertThat(timeout).isCompleted();
+    }
+
+    @Test
+    void each_method_gets_a_worker_and_the_highest_priority_gets_the_rest() {
+        MethodLimits limits = new MethodLimits("method", 10, true, null, true, new WorkerLimit(3));
+        WorkAdmission.Lane usual = new WorkAdmission.Lane(limits);
+        WorkAdmission.Lane urgent = new WorkAdmission.Lane(limits);
+        List<Ticket> running = List.of(call(usual, 0), call(usual, 0), call(usual, 0));
+        List<Ticket> waiting =
+                List.of(call(usual, 0), call(usual, 0), call(urgent, 1), call(urgent, 1), call(urgent, 1));
+        assertThat(waiting).noneMatch(each -> each.hasPlace);
+        assertThat(call(method(null, true), 0).hasPlace).isTrue();
+
+        running.forEach(each -> admission.release(each, true));
+
+        assertThat(waiting).map(each -> each.hasPlace).containsExactly(true, false, true, true, false);
     }
 }

@@ -19,6 +19,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,19 +61,19 @@ class StoredTasksTests {
             assertThat(status(jobs, "sweep").nextTime()).isEqualTo("2026-11-02T13:00:01.250Z");
             assertThat(takeStart(runtime).block(LIMIT)).isEqualTo(new StartRate.Grant(0, Duration.ofMinutes(40)));
             assertThat(jobs.failedRuns(TASK, 10))
-                    .containsExactly(
-                            new JobRun(
-                                    "1df772e3ab40ed0c",
-                                    TASK,
-                                    METHOD,
-                                    JobRun.State.FAILED,
-                                    1,
-                                    Instant.parse("2026-11-02T07:59:59.500Z"),
-                                    Instant.parse("2026-11-02T08:00:00Z"),
-                                    Duration.ofMillis(1250),
-                                    "vm:19430",
-                                    new JobRun.Progress(3, 10, "rendering"),
-                                    "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused"));
+                    .containsExactly(new JobRun(
+                            "1df772e3ab40ed0c",
+                            TASK,
+                            METHOD,
+                            JobRun.State.FAILED,
+                            1,
+                            Instant.parse("2026-11-02T07:59:59.500Z"),
+                            Instant.parse("2026-11-02T08:00:00Z"),
+                            Duration.ofMillis(1250),
+                            "vm:19430",
+                            new JobRun.Progress(3, 10, "rendering"),
+                            "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused",
+                            List.of()));
         }
     }
 

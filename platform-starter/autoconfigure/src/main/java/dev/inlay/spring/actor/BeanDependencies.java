@@ -103,9 +103,9 @@ final class BeanDependencies implements ActorDependencies, ReminderMethods {
         methods.check(
                 actor,
                 method,
-                false,
+                BackgroundMethods.Kind.OTHER,
                 problem -> new InvalidActorException(actor, "its method " + method.getName() + " " + problem));
-        return methods.create(actor, method, null, false, false);
+        return methods.create(actor, method, null, BackgroundMethods.Kind.OTHER);
     }
 
     @Override

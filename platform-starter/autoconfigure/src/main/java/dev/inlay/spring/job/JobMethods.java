@@ -9,6 +9,7 @@ import dev.inlay.job.JobOptions;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.JobProperties;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.MethodKind;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ public final class JobMethods implements MethodKind<Job>, BeanFactoryAware {
     public void configure(InlayRuntime runtime) {
         BeanFactory factory = Objects.requireNonNull(beans);
         JobRegistry registry = runtime.client(JobRegistry.class);
-        InlayProperties.JobHistory history =
+        JobProperties.History history =
                 factory.getBean(InlayProperties.class).jobs().history();
         registry.setHistory(
                 new HistoryLimits(history.maxAge(), history.maxSize().toBytes()));

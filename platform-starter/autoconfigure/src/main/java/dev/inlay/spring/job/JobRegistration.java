@@ -12,7 +12,8 @@ import dev.inlay.job.internal.run.JobDefinition;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.spring.InlayProperties;
-import dev.inlay.spring.internal.call.Invokers;
+import dev.inlay.spring.JobProperties;
+import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.Values;
@@ -55,7 +56,7 @@ final class JobRegistration {
     private final Map<String, JobOptions> schedules = new HashMap<>();
 
     JobRegistration(ListableBeanFactory beans, StringValueResolver expressions, InlayRuntime runtime) {
-        InlayProperties.Jobs settings = beans.getBean(InlayProperties.class).jobs();
+        JobProperties settings = beans.getBean(InlayProperties.class).jobs();
         BlockContext context = runtime.client(LazyWorkflows.class).context();
         JsonCodec codec = context.json();
         this.beans = beans;
@@ -142,7 +143,7 @@ final class JobRegistration {
                 false,
                 selection.has(stored) ? Duration.ZERO : null,
                 policy,
-                Invokers.of(method.method(), false),
+                method.method().invoker(BeanInvoker.class),
                 (due, data) -> handler.arguments(due, data, json));
     }
 
@@ -164,7 +165,7 @@ final class JobRegistration {
                 DeclaredPolicy.of(method.annotation(), isScheduled ? 1 : JobPolicy.DEFAULT_ATTEMPTS, expressions);
         TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
         ScheduledMethod scheduled =
-                isScheduled ? ScheduledMethod.of(name, method, beans, expressions, client) : ScheduledMethod.NONE;
+                isScheduled ? ScheduledMethod.of(name, method, beans, expressions, client, time) : ScheduledMethod.NONE;
         scheduled.jobs().stream().skip(1).forEach(job -> reserve(job, method));
         scheduled.schedules().forEach((job, options) -> declare(job, options, policy));
         JobDefinition definition = new JobDefinition(
@@ -173,7 +174,7 @@ final class JobRegistration {
                 true,
                 selection.has(name) ? scheduled.runsAfter() : null,
                 policy,
-                Invokers.of(method.method(), true),
+                method.method().invoker(BeanInvoker.class),
                 (due, data) -> arguments.read(data));
         targets.add(new ProxyRecorder.Target(method, definition, arguments));
         return definition;

@@ -34,7 +34,7 @@ final class MethodStatuses {
         this.refreshes = new RateLimit(MAX_AGE, time);
     }
 
-    /** Null if the store does not tell. While the store is slow, and on an event loop, the result is that of the previous read. */
+    /** Null if the store cannot be read. While the store is slow, and on an event loop, the result is that of the previous read. */
     @Nullable JobMethodStatus get(String method) {
         if (refreshes.tryAcquire() && !isReading.getAndSet(true)) {
             refresh();

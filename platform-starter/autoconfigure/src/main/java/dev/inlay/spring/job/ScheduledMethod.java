@@ -6,7 +6,6 @@ import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.spring.internal.job.DurableScheduling;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -50,22 +49,14 @@ record ScheduledMethod(
     /** Applications write {@code Long.MAX_VALUE} for a time that never comes. */
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
-    /** For tools that start the tasks which Spring lists. Actuator shows its text. */
-    private record RunNow(JobClient client, String job, Method method) implements Runnable {
-        @Override
-        public void run() {
-            client.runNow(job).subscribe(null, error -> LOG.warn("The job '{}' cannot be started", job, error));
-        }
-
-        @Override
-        public String toString() {
-            return method.getDeclaringClass().getName() + "." + method.getName();
-        }
-    }
-
     /** @throws IllegalArgumentException if an annotation is invalid; the message says why */
     static ScheduledMethod of(
-            String name, AnnotatedJob method, ListableBeanFactory beans, StringValueResolver texts, JobClient client) {
+            String name,
+            AnnotatedJob method,
+            ListableBeanFactory beans,
+            StringValueResolver texts,
+            JobClient client,
+            TimeSource time) {
         if (!method.method().parameters().isEmpty()) {
             throw method.invalid("has @Scheduled and parameters (expected: no parameters)");
         }
@@ -83,13 +74,12 @@ record ScheduledMethod(
         Map<String, JobOptions> schedules = new HashMap<>();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < jobs.size(); i++) {
-            ScheduledTask task = ScheduledParser.parse(
-                    annotations.get(i),
-                    new RunNow(client, jobs.get(i), method.method().method()),
-                    texts);
+            ListedSchedule listed = new ListedSchedule(
+                    client, time, jobs.get(i), method.method().method());
+            ScheduledTask task = ScheduledParser.parse(annotations.get(i), listed, texts);
             JobOptions options = task == null ? null : options(task.getTask(), annotations.get(i), texts);
             if (task != null && options != null) {
-                scheduling.list(task);
+                scheduling.list(listed.toScheduledTask(task.getTask()));
                 schedules.put(jobs.get(i), options);
                 delays.add(initialDelay(task.getTask()));
             }

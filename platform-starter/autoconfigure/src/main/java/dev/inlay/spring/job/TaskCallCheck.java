@@ -25,7 +25,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the function of a task that calls a private or final method, which would run on the proxy itself. Only the class file shows that.
- * A lambda does not tell where it was written, so all in its class that are for the same type are checked.
+ * The class of a lambda does not identify its body, so all in its class that are for the same type are checked.
  */
 final class TaskCallCheck extends ClassVisitor {
 

@@ -2,6 +2,8 @@ package dev.inlay.spring.method;
 
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.internal.kotlin.KotlinMethods;
+import dev.inlay.job.Durable;
+import dev.inlay.job.Job;
 import dev.inlay.spring.internal.call.BackgroundMethods;
 import dev.inlay.spring.internal.call.BeanInvoker;
 import dev.inlay.time.internal.ApplicationCode;
@@ -77,26 +79,31 @@ public final class BeanMethod {
 
     /** Completes when the method has returned, or the publisher that it returns has completed. Ignores values. */
     public Mono<Void> call(@Nullable Object... arguments) {
-        return invoker(BeanInvoker.class, false).run(arguments);
+        return invoker(BeanInvoker.class).run(arguments);
     }
 
     /**
      * The invoker, which the first call creates while the application starts.
      *
      * @param type of the invoker, which is internal and so cannot be part of this signature
-     * @param isNewApi whether the method has the latest defaults, whatever {@code inlay.defaults} says
      * @throws InvalidMethodException if the proxy of the bean cannot intercept the method
      */
-    public synchronized <T> T invoker(Class<T> type, boolean isNewApi) {
+    public synchronized <T> T invoker(Class<T> type) {
         if (invoker == null) {
             BackgroundMethods methods = BackgroundMethods.of(beans);
             Object existing = beans.containsSingleton(beanName) ? beans.getSingleton(beanName) : null;
             Class<?> exposed = Objects.requireNonNullElse(beans.getType(beanName, false), beanClass);
-            methods.check(exposed, method, isNewApi, problem -> new InvalidMethodException(this, annotation, problem));
-            invoker = new BeanInvoker(
-                    methods.create(beanClass, method, existing, isNewApi, false), method, this::bean, threads);
+            methods.check(exposed, method, kind(), problem -> new InvalidMethodException(this, annotation, problem));
+            invoker = new BeanInvoker(methods.create(beanClass, method, existing, kind()), method, this::bean, threads);
         }
         return type.cast(invoker);
+    }
+
+    private BackgroundMethods.Kind kind() {
+        if (annotation == Durable.class) {
+            return BackgroundMethods.Kind.DURABLE_JOB;
+        }
+        return annotation == Job.class ? BackgroundMethods.Kind.JOB : BackgroundMethods.Kind.OTHER;
     }
 
     /** Runs other code of the application as a method that may block. */

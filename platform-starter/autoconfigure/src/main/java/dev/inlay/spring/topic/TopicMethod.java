@@ -9,7 +9,6 @@ import dev.inlay.pubsub.DropEventException;
 import dev.inlay.pubsub.EventHandler;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.internal.call.BeanInvoker;
-import dev.inlay.spring.internal.call.Invokers;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.time.internal.FatalErrorException;
@@ -42,7 +41,7 @@ final class TopicMethod implements EventHandler {
     TopicMethod(BeanMethod method, Topic topic) {
         this.method = method;
         this.topic = topic;
-        this.invoker = Invokers.of(method, false);
+        this.invoker = method.invoker(BeanInvoker.class);
         int ofEvents = 0;
         for (int i = 0; i < method.parameters().size(); i++) {
             ResolvableType type = ResolvableType.forMethodParameter(method.method(), i);

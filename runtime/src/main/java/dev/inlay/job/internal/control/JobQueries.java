@@ -17,8 +17,8 @@ import reactor.core.publisher.Mono;
 /** Reads the state of jobs, methods and runs. */
 final class JobQueries {
 
-    /** Of the failures in one reply, which must fit into a message of gRPC. */
-    private static final int MAX_FAILURE_TEXT = 1 << 20;
+    /** Of the failures and logs in one reply, which must fit into a message of gRPC. */
+    private static final int MAX_OUTPUT = 1 << 20;
 
     private JobQueries() {}
 
@@ -106,8 +106,7 @@ final class JobQueries {
                 .distinct(JobRun::id)
                 .sort(order)
                 .take(limit)
-                .takeWhile(run ->
-                        text.addAndGet(Objects.toString(run.failure(), "").length()) <= MAX_FAILURE_TEXT)
+                .takeWhile(run -> text.addAndGet(RunSizes.ofOutput(run)) <= MAX_OUTPUT)
                 .collectList()
                 .map(runs -> runs.toArray(JobRun[]::new));
     }

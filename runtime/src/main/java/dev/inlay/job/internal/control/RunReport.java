@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance tells about its runs, about once a second while it has some.
+ * What an instance reports about its runs, about once a second while it has some.
  *
  * @param instance differs for each start
  * @param active null if that is as in the previous report

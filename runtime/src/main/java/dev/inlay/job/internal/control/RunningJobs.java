@@ -42,7 +42,8 @@ final class RunningJobs {
                             Duration.between(run.started(), isLost ? at : now),
                             run.instance(),
                             run.progress(),
-                            null))
+                            null,
+                            run.log()))
                     .toList();
         }
     }

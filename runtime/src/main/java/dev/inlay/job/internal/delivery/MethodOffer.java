@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What an instance tells its scheduler about one of its job methods.
+ * What an instance sends to its scheduler about one of its job methods.
  *
  * @param jobs the names of its jobs, apart from tasks. A {@code *} at the end stands for any text
  * @param isDurable whether it has {@code @Durable} instead of {@code @Job}

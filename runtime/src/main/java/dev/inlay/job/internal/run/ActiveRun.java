@@ -32,6 +32,7 @@ public final class ActiveRun implements JobContext {
     private final String method;
     private final TimeSource time;
     private final Instant arrived;
+    private final RunLog log = new RunLog();
     private final String id =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
@@ -46,7 +47,7 @@ public final class ActiveRun implements JobContext {
     private volatile @Nullable String failure;
     private volatile boolean isCancelled;
 
-    /** @param attempt null if the scheduler does not tell it, and so keeps no runs either */
+    /** @param attempt null if the scheduler does not send it, and so keeps no runs either */
     ActiveRun(DueJob job, @Nullable Attempt attempt, String method, TimeSource time) {
         this.job = job;
         this.attempt = attempt;
@@ -92,7 +93,12 @@ public final class ActiveRun implements JobContext {
 
     @Override
     public void progress(long done, long total, String message) {
-        progress = new JobRun.Progress(done, total, FailureText.shorten(message, MAX_MESSAGE));
+        progress = new JobRun.Progress(done, total, FailureText.shorten(String.valueOf(message), MAX_MESSAGE));
+    }
+
+    @Override
+    public void log(String message) {
+        log.add(time.now(), String.valueOf(message));
     }
 
     DueJob job() {
@@ -169,8 +175,8 @@ public final class ActiveRun implements JobContext {
         return Mono.error(error);
     }
 
-    /** Null unless it has started. While it runs, it has no duration, so that it changes only with its progress. */
-    @Nullable JobRun snapshot(String instance) {
+    /** Null unless it has started. While it runs, it has no duration, so that it changes only with its progress and its log. */
+    @Nullable JobRun snapshot(String instance, long maxLogSize) {
         Instant start = started;
         JobRun.State current = state;
         if (start == null) {
@@ -178,6 +184,17 @@ public final class ActiveRun implements JobContext {
         }
         Duration duration = current == JobRun.State.RUNNING ? Duration.ZERO : Duration.between(start, time.now());
         return new JobRun(
-                id, name(), method, current, attempt(), dueTime(), start, duration, instance, progress, failure);
+                id,
+                name(),
+                method,
+                current,
+                attempt(),
+                dueTime(),
+                start,
+                duration,
+                instance,
+                progress,
+                failure,
+                log.latest(maxLogSize));
     }
 }

@@ -194,7 +194,7 @@ public final class JobRegistry {
         return current;
     }
 
-    /** Tells the scheduler about the runs of this instance now. Never fails. */
+    /** Reports the runs of this instance to the scheduler now. Never fails. */
     public Mono<Void> report() {
         return withReporter(RunReporter::report);
     }

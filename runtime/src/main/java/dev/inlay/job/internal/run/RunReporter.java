@@ -9,6 +9,7 @@ import dev.inlay.internal.host.HostNames;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunReport;
+import dev.inlay.job.internal.control.RunSizes;
 import dev.inlay.message.RandomIds;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Tells the scheduler about the runs of this instance, once a second while there are some, and stops those that were cancelled. No job
+ * Reports the runs of this instance to the scheduler, once a second while there are some, and stops those that were cancelled. No job
  * waits for a report, so a crash loses the history of its last second. Thread-safe.
  */
 final class RunReporter {
@@ -42,11 +43,11 @@ final class RunReporter {
     /** Of the runs that have ended and are not reported yet. Past it, the oldest are dropped. */
     private static final long MAX_BYTES = 2 << 20;
 
-    /** A run apart from its texts. */
-    private static final int RUN_BYTES = 300;
-
     /** So that the document of an instance fits into every store. */
     private static final int MAX_RUNNING = 500;
+
+    /** For the same reason, the runs in progress share this size for their logs. */
+    private static final long MAX_RUNNING_LOGS = 128 << 10;
 
     private final JobRegistry registry;
     private final TimeSource time;
@@ -90,7 +91,7 @@ final class RunReporter {
 
     /** Returns the run as it has ended; null if it has not begun, or has no result. */
     @Nullable JobRun remove(ActiveRun run) {
-        JobRun last = run.snapshot(instance);
+        JobRun last = run.snapshot(instance, RunLog.MAX_SIZE);
         JobRun result = last == null || last.state() == JobRun.State.RUNNING ? null : last;
         synchronized (this) {
             if (active.remove(run) && result != null && registry.history().maxBytes() > 0) {
@@ -106,19 +107,10 @@ final class RunReporter {
     }
 
     private void grow(JobRun added) {
-        bytes += sizeOf(added);
+        bytes += RunSizes.of(added);
         while (bytes > MAX_BYTES) {
-            bytes -= sizeOf(ended.removeFirst());
+            bytes -= RunSizes.of(ended.removeFirst());
         }
-    }
-
-    private static long sizeOf(JobRun run) {
-        JobRun.Progress progress = run.progress();
-        return (long) RUN_BYTES
-                + run.job().length()
-                + run.method().length()
-                + Objects.toString(run.failure(), "").length()
-                + (progress == null ? 0 : progress.message().length());
     }
 
     /** In a test that controls the time, only reads cause reports: a year would have millions. */
@@ -162,8 +154,9 @@ final class RunReporter {
     private synchronized RunReport next() {
         Map<String, JobRun> running = new HashMap<>();
         Map<String, Integer> waiting = new HashMap<>();
+        long maxLogSize = MAX_RUNNING_LOGS / Math.max(1, active.size());
         for (ActiveRun run : active) {
-            JobRun snapshot = run.snapshot(instance);
+            JobRun snapshot = run.snapshot(instance, maxLogSize);
             if (snapshot == null) {
                 waiting.merge(run.method(), 1, Integer::sum);
             } else if (running.size() < MAX_RUNNING) {

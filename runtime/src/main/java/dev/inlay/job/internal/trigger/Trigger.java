@@ -35,7 +35,7 @@ public record Trigger(String key, long generation, String target, Progress progr
         return new Trigger(key, generation, other, progress, job, dataBytes);
     }
 
-    /** What the application is told about this trigger. */
+    /** What the application receives with this trigger. */
     public Attempt attempt() {
         return new Attempt(
                 generation,

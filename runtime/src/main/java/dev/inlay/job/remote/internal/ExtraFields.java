@@ -156,7 +156,7 @@ public final class ExtraFields {
         return trigger.getUnknownFields().hasField(RETRY);
     }
 
-    /** Tells the scheduler the job methods of an instance, each as JSON. */
+    /** Adds the job methods of an instance, each as JSON. */
     public static WatchJobsRequest withMethods(WatchJobsRequest initial, List<MethodOffer> methods) {
         Field.Builder all = Field.newBuilder();
         methods.forEach(method -> all.addLengthDelimited(ByteString.copyFromUtf8(Documents.encode(method))));

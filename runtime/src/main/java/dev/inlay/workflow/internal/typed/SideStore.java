@@ -7,6 +7,7 @@ import dev.inlay.state.ActorStore;
 import dev.inlay.state.StateFeature;
 import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreGet;
+import dev.inlay.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,23 @@ import reactor.core.publisher.Mono;
  */
 public record SideStore(ActorStateAccess store, String keyPrefix, String kind, Duration ttl) implements HintStore {
 
-    public static SideStore of(BlockContext context, String kind, Duration ttl) {
+    static SideStore of(BlockContext context, String kind, Duration ttl) {
+        return of(context, context.telemetry(), kind, ttl);
+    }
+
+    /** Without meters and spans, which would show state operations for an application that has no state. */
+    public static SideStore unobserved(BlockContext context, String kind, Duration ttl) {
+        return of(context, Telemetry.none(), kind, ttl);
+    }
+
+    private static SideStore of(BlockContext context, Telemetry telemetry, String kind, Duration ttl) {
         String app = context.app().appId();
         return new SideStore(
                 new ActorStateAccess(
                         new ActorStore(context.components(), context.actors().defaultStore()),
                         context.components(),
                         context.policies(),
-                        context.telemetry()),
+                        telemetry),
                 app + "||dapr.internal." + context.app().namespaceOrDefault() + "." + app + ".activity||",
                 kind,
                 ttl);

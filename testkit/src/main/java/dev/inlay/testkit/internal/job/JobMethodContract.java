@@ -251,9 +251,23 @@ public abstract class JobMethodContract extends SchedulerContract {
     }
 
     @Test
+    void aJobThatIsDueAtOnceReplacesALaterOneOnlyIfItMay() {
+        startWith(PLAIN, job -> Mono.empty());
+        jobs.schedule("mail-1", JobOptions.after(Duration.ofDays(1)));
+
+        assertThat(jobs.scheduleIfAbsent("mail-1", NOW, null)).isFalse();
+        assertThat(status("mail-1").state()).isEqualTo(JobStatus.State.SCHEDULED);
+        jobs.schedule("mail-1", NOW);
+
+        awaitEnd("mail-1");
+        assertThat(started).containsExactly("mail-1");
+    }
+
+    @Test
     void aCancellationStopsARunWithoutARetryAndKeepsASchedule() {
         startWith(policy(5, Duration.ZERO, 0, null), job -> {
             job.progress(1, 3, "page");
+            job.log("page \"1\"\n\0東");
             return released.asMono();
         });
         jobs.schedule("mail-once", NOW);
@@ -264,12 +278,17 @@ public abstract class JobMethodContract extends SchedulerContract {
                 .extracting(JobRun::progress)
                 .containsExactly(new JobRun.Progress(1, 3, "page"));
 
+        until(() -> !jobs.runs("mail-once", 5).get(0).log().isEmpty());
         assertThat(jobs.cancel("mail-once")).isTrue();
         assertThat(jobs.cancel("mail-hourly")).isTrue();
         until(() -> status("mail-hourly").state() == JobStatus.State.SCHEDULED);
         assertThat(jobs.runs("mail", 5))
                 .extracting(JobRun::state)
                 .containsExactly(JobRun.State.CANCELLED, JobRun.State.CANCELLED);
+        assertThat(jobs.runs("mail-once", 5))
+                .flatExtracting(JobRun::log)
+                .extracting(JobRun.LogLine::message)
+                .containsExactly("page \"1\"\n\0東");
         assertThat(jobs.status("mail-once")).isNull();
         assertThat(jobs.cancel("mail-hourly")).isFalse();
     }
@@ -321,7 +340,8 @@ public abstract class JobMethodContract extends SchedulerContract {
                 Duration.ZERO,
                 "host:1",
                 null,
-                null);
+                null,
+                List.of());
         app.client(JobRegistry.class)
                 .control(
                         ControlCall.REPORT,

@@ -18,6 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.config.TaskExecutionOutcome;
 
 @OfficeTest
 class DurableScheduleTests {
@@ -80,11 +81,33 @@ class DurableScheduleTests {
         String reports = Office.Reports.class.getName();
 
         assertThat(spring.getScheduledTasks())
-                .filteredOn(task -> task.nextExecution() != null)
+                .filteredOn(task -> task.getTask().getClass().getName().startsWith("org.springframework."))
                 .extracting(ScheduledTask::toString)
                 .containsExactly(reports + ".plain");
         assertThat(new ScheduledTasksEndpoint(List.of(spring)).scheduledTasks().getFixedRate())
                 .extracting(task -> task.getRunnable().getTarget())
                 .containsExactly(reports + ".reactive");
+    }
+
+    @Test
+    void springListsTheNextAndTheLastExecution(@Autowired ScheduledTaskHolder spring) {
+        time.advance(Duration.ofHours(2));
+
+        assertThat(spring.getScheduledTasks())
+                .filteredOn(task -> task.toString().endsWith(".slow"))
+                .singleElement()
+                .satisfies(task -> {
+                    TaskExecutionOutcome last = task.getTask().getLastExecutionOutcome();
+                    assertThat(last.executionTime()).isEqualTo("2030-01-07T09:02:00Z");
+                    assertThat(last.throwable()).hasMessage("java.lang.IllegalStateException: no report");
+                    // Spring adds the delay to the real time.
+                    assertThat(Duration.between(Instant.now(), task.nextExecution()))
+                            .isCloseTo(Duration.ofHours(23), Duration.ofMinutes(1));
+                });
+        assertThat(spring.getScheduledTasks())
+                .filteredOn(task -> task.toString().matches(".*(delayed|reactive)"))
+                .hasSize(2)
+                .allMatch(task ->
+                        task.getTask().getLastExecutionOutcome().status() == TaskExecutionOutcome.Status.SUCCESS);
     }
 }

@@ -46,6 +46,7 @@ class Office {
             properties = {
                 "spring.main.web-application-type=none",
                 "inlay.jobs.exclude=elsewhere*",
+                "inlay.jobs.workers=4",
                 "inlay.jobs.spring-cron=true"
             })
     @interface OfficeTest {}
@@ -125,6 +126,11 @@ class Office {
         void print(int seconds) throws InterruptedException {
             JobContext.current().progress(1, 2, "printing");
             calls.add("print", Duration.ofSeconds(seconds));
+        }
+
+        @Durable
+        void sort() throws InterruptedException {
+            calls.add("sort", Duration.ofSeconds(10));
         }
 
         @Durable("elsewhere")

@@ -272,4 +272,15 @@ class TaskTests {
                         .value())
                 .isEqualTo(time.now().getEpochSecond());
     }
+
+    @Test
+    void allMethodsShareTheWorkersOfTheInstance() {
+        jobs.enqueue(Mails.class, mails -> mails.print(15));
+        time.advance(Duration.ofSeconds(1));
+        jobs.enqueueAll(Mails.class, Collections.nCopies(7, 1), (mails, item) -> mails.sort());
+
+        time.advance(Duration.ofSeconds(30));
+
+        assertThat(calls.of("sort")).containsExactly(1L, 1L, 1L, 11L, 11L, 11L, 15L);
+    }
 }

@@ -10,7 +10,6 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.DropEventException;
 import dev.inlay.spring.internal.call.BeanInvoker;
-import dev.inlay.spring.internal.call.Invokers;
 import dev.inlay.spring.method.BeanMethod;
 import dev.inlay.spring.method.InvalidMethodException;
 import dev.inlay.spring.topic.DataValidation;
@@ -53,7 +52,7 @@ final class BindingMethod implements BindingRegistry.Handler {
         }
         this.binding = binding;
         this.method = method;
-        this.invoker = Invokers.of(method, false);
+        this.invoker = method.invoker(BeanInvoker.class);
         this.json = new GuardedCodec(beans.getBean(JsonCodec.class));
         this.validation = DataValidation.of(beans, method);
         this.dataType = forData.isEmpty() ? byte[].class : forData.get(0);

@@ -2,6 +2,7 @@ package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.NamedContext;
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.spring.BackgroundProperties;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.internal.CallerContext;
@@ -39,7 +40,7 @@ public final class BackgroundLifecycle
     }
 
     /** What the properties name of a caller's context. */
-    public static StoredContext storedContext(InlayProperties.BackgroundContext names, BeanFactory beans) {
+    public static StoredContext storedContext(BackgroundProperties.Context names, BeanFactory beans) {
         if (names.mdc().isEmpty()
                 && names.baggage().isEmpty()
                 && names.threadLocals().isEmpty()) {

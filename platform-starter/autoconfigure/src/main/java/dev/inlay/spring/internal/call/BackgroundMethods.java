@@ -8,7 +8,9 @@ import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.internal.call.MethodLimits;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.call.WorkAdmission;
+import dev.inlay.internal.call.WorkerLimit;
 import dev.inlay.internal.kotlin.KotlinMethods;
+import dev.inlay.spring.BackgroundProperties;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.BlockingCalls;
@@ -31,13 +33,23 @@ public final class BackgroundMethods {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundMethods.class);
 
-    private final InlayProperties.Background settings;
+    private final BackgroundProperties settings;
     private final boolean hasVirtualThreads;
     private final WorkAdmission admission;
+    private final @Nullable WorkerLimit jobWorkers;
     private final CrashGuard crashes;
     private final StoredContext stored;
     private final @Nullable ConnectionShares connections;
     private volatile boolean hasNewApi;
+
+    /** The kinds of methods that differ in their limits or defaults. */
+    public enum Kind {
+        JOB,
+        /** Has the latest defaults, whatever {@code inlay.defaults} says. */
+        DURABLE_JOB,
+        TRANSACTIONAL_ACTIVITY,
+        OTHER
+    }
 
     BackgroundMethods(ApplicationContext context, InlayProperties properties) {
         BlockContext runtime =
@@ -47,8 +59,10 @@ public final class BackgroundMethods {
         this.settings = properties.background();
         this.hasVirtualThreads = VirtualThreads.areEnabled(context.getEnvironment());
         this.admission = new WorkAdmission(runtime.time());
-        this.crashes =
-                new CrashGuard(SideStore.of(runtime, CrashGuard.KIND, CrashGuard.MEMORY), runtime.time(), !isTest);
+        Integer workers = properties.jobs().workers();
+        this.jobWorkers = workers == null ? null : new WorkerLimit(workers);
+        this.crashes = new CrashGuard(
+                SideStore.unobserved(runtime, CrashGuard.KIND, CrashGuard.MEMORY), runtime.time(), !isTest);
         this.stored = context.getBean(StoredContext.class);
         this.connections = context.getBeanProvider(ConnectionShares.class).getIfAvailable();
     }
@@ -63,22 +77,20 @@ public final class BackgroundMethods {
      * @param exposed the class of the object that is called
      * @param refusal creates the exception for a problem
      */
-    public void check(Class<?> exposed, Method method, boolean isNewApi, Function<String, RuntimeException> refusal) {
+    public void check(Class<?> exposed, Method method, Kind kind, Function<String, RuntimeException> refusal) {
         String problem = ProxyCheck.problem(exposed, method);
         if (problem != null) {
-            if (Objects.requireNonNullElse(settings.strict(), isNewApi)) {
+            if (Objects.requireNonNullElse(settings.strict(), kind == Kind.DURABLE_JOB)) {
                 throw refusal.apply(problem);
             }
             LOG.warn("The method {}.{} {}", method.getDeclaringClass().getSimpleName(), method.getName(), problem);
         }
     }
 
-    /**
-     * @param bean null if it does not exist yet
-     * @param isExactlyOnce whether it is an activity with a transaction
-     */
-    public BackgroundMethod create(
-            Class<?> beanClass, Method method, @Nullable Object bean, boolean isNewApi, boolean isExactlyOnce) {
+    /** @param bean null if it does not exist yet */
+    public BackgroundMethod create(Class<?> beanClass, Method method, @Nullable Object bean, Kind kind) {
+        boolean isNewApi = kind == Kind.DURABLE_JOB;
+        boolean isExactlyOnce = kind == Kind.TRANSACTIONAL_ACTIVITY;
         if (isNewApi) {
             hasNewApi = true;
         }
@@ -108,7 +120,8 @@ public final class BackgroundMethods {
                 isReactive ? Integer.MAX_VALUE : concurrency,
                 takesThread,
                 share,
-                isNewApi || isExactlyOnce || settings.concurrency() != null || settings.connections() != null);
+                isNewApi || isExactlyOnce || settings.concurrency() != null || settings.connections() != null,
+                kind == Kind.JOB || kind == Kind.DURABLE_JOB ? jobWorkers : null);
         return new BackgroundMethod(limits, advice, admission, stored, crashes);
     }
 

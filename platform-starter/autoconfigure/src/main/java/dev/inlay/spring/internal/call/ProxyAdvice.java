@@ -207,7 +207,7 @@ final class ProxyAdvice implements MethodAdvice {
         }
     }
 
-    /** Spring does not tell the executor of a method, but its interceptor runs there whatever looks like a call of the method. */
+    /** Spring does not expose the executor of a method, but its interceptor runs there whatever looks like a call of the method. */
     private record Submission(Object bean, Method method, Runnable task) implements MethodInvocation {
 
         @Override

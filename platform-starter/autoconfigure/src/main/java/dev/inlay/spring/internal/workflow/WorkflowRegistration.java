@@ -135,14 +135,16 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         return new ActivityBean(declaration, bean, method -> once.apply(method).orElse(null), method -> {
             Method called =
                     AopUtils.isJdkDynamicProxy(bean) ? method : ClassUtils.getMostSpecificMethod(method, beanClass);
+            BackgroundMethods.Kind kind = once.apply(method).isPresent()
+                    ? BackgroundMethods.Kind.TRANSACTIONAL_ACTIVITY
+                    : BackgroundMethods.Kind.OTHER;
             methods.check(
                     bean.getClass(),
                     called,
-                    false,
+                    kind,
                     problem ->
                             new InvalidWorkflowException(beanClass, "its method " + method.getName() + " " + problem));
-            return methods.create(
-                    beanClass, method, bean, false, once.apply(method).isPresent());
+            return methods.create(beanClass, method, bean, kind);
         });
     }
 

@@ -1,0 +1,48 @@
+package dev.inlay.spring;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Settings of jobs.
+ *
+ * @param springCron Whether the cron expression of a Job annotation has the meaning that it has in Spring's Scheduled
+ *     annotation. Defaults to false, but to true with inlay.defaults=2.
+ * @param include Names of the job methods that this instance runs. A name may end with *.
+ * @param exclude Names of the job methods that this instance does not run, even if they are included. A name may end
+ *     with *. With * alone, the instance only enqueues jobs.
+ * @param workers Maximum number of calls of all job methods together that this instance runs at a time. By default, only each
+ *     method has a limit.
+ * @param history Limits of the history of runs.
+ */
+public record JobProperties(
+        @Nullable Boolean springCron,
+        @DefaultValue("*") List<String> include,
+        @DefaultValue List<String> exclude,
+        @Nullable Integer workers,
+        @DefaultValue History history) {
+
+    static final JobProperties DEFAULTS = new JobProperties(
+            null, List.of("*"), List.of(), null, new History(Duration.ofDays(7), DataSize.ofMegabytes(2)));
+
+    /** @throws IllegalArgumentException if the number of workers is not positive */
+    public JobProperties {
+        if (workers != null && workers < 1) {
+            throw new IllegalArgumentException(
+                    "workers is " + workers + " (expected: at least 1; to run no jobs, set inlay.jobs.exclude=*)");
+        }
+    }
+
+    /**
+     * Limits of the history of the runs of jobs.
+     *
+     * @param maxAge How long a run of a job is kept in the history.
+     * @param maxSize Maximum size of the history of each job method; 0 keeps no runs.
+     */
+    public record History(
+            @DefaultValue("7d") Duration maxAge,
+            @DefaultValue("2MB") DataSize maxSize) {}
+}

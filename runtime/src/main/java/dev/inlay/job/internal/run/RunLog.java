@@ -1,0 +1,38 @@
+package dev.inlay.job.internal.run;
+
+import dev.inlay.job.JobRun;
+import dev.inlay.job.internal.control.RunSizes;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** The latest lines that a run has logged. Thread-safe. */
+final class RunLog {
+
+    static final long MAX_SIZE = 9000;
+
+    private static final int MAX_MESSAGE = 1000;
+
+    private final Deque<JobRun.LogLine> lines = new ArrayDeque<>(0);
+    private long size;
+
+    synchronized void add(Instant time, String message) {
+        JobRun.LogLine line = new JobRun.LogLine(time, FailureText.shorten(message, MAX_MESSAGE));
+        lines.addLast(line);
+        size += RunSizes.of(line);
+        while (size > MAX_SIZE) {
+            size -= RunSizes.of(lines.removeFirst());
+        }
+    }
+
+    /** As many as fit the size, the oldest first. */
+    synchronized List<JobRun.LogLine> latest(long maxSize) {
+        List<JobRun.LogLine> all = List.copyOf(lines);
+        int first = 0;
+        for (long rest = size; rest > maxSize; first++) {
+            rest -= RunSizes.of(all.get(first));
+        }
+        return all.subList(first, all.size());
+    }
+}

@@ -1,0 +1,34 @@
+package dev.inlay.job.internal.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inlay.job.JobRun;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class RunLogTests {
+
+    private final RunLog log = new RunLog();
+
+    @Test
+    void keepsTheLatestLinesThatFit() {
+        for (int i = 1; i <= 10_000; i++) {
+            log.add(Instant.EPOCH, "Processing item " + i);
+        }
+
+        assertThat(log.latest(Long.MAX_VALUE)).hasSizeBetween(100, 120);
+        assertThat(log.latest(200))
+                .extracting(JobRun.LogLine::message)
+                .containsExactly("Processing item 9999", "Processing item 10000");
+        assertThat(log.latest(0)).isEmpty();
+    }
+
+    @Test
+    void shortensALongLine() {
+        log.add(Instant.EPOCH, "x".repeat(1 << 20));
+
+        assertThat(log.latest(Long.MAX_VALUE))
+                .extracting(JobRun.LogLine::message)
+                .containsExactly("x".repeat(1000) + "…");
+    }
+}

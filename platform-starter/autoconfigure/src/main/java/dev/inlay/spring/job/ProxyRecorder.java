@@ -106,13 +106,6 @@ final class ProxyRecorder implements TaskRecorder {
         });
     }
 
-    static boolean canOverride(Class<?> type, Method method) {
-        int modifiers = method.getModifiers();
-        return (modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0
-                && ((modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
-                        || method.getDeclaringClass().getPackageName().equals(type.getPackageName()));
-    }
-
     private static Target select(Class<?> type, Method called, List<Target> candidates) {
         List<Target> matches = candidates.stream()
                 .filter(target -> AopUtils.getMostSpecificMethod(

@@ -71,7 +71,8 @@ record ScheduledMethod(
                     name);
             return new ScheduledMethod(jobs, Map.of(), null);
         }
-        Map<String, JobOptions> schedules = new HashMap<>();
+        scheduling.register(method.method().method());
+Map<String, JobOptions> schedules = new HashMap<>();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < jobs.size(); i++) {
             ListedSchedule listed = new ListedSchedule(

@@ -1,5 +1,6 @@
 package dev.inlay.spring.job;
 
+import dev.inlay.spring.internal.call.ProxyCheck;
 import dev.inlay.job.TaskCall;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class TaskCallCheck extends ClassVisitor {
         owners.add(Type.getInternalName(type));
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
             owners.add(Type.getInternalName(method.getDeclaringClass()));
-            if (!Modifier.isStatic(method.getModifiers()) && !ProxyRecorder.canOverride(type, method)) {
+            if (!Modifier.isStatic(method.getModifiers()) && !ProxyCheck.canOverride(type, method)) {
                 unrecorded.put(method.getName() + Type.getMethodDescriptor(method), method);
             }
         }

@@ -17,7 +17,10 @@ final class Pools {
     private static final List<String> SIZES =
             List.of("maximumPoolSize", "metrics.maxAllocatedSize", "maxActive", "maxTotal", "maxPoolSize");
 
-    private static final String TARGET = "targetDataSource";
+    /** Hibernate's settings that choose a connection, a schema or a user for each tenant. */
+private static final List<String> MULTITENANCY = List.of("hibernate.multi_tenant_connection_provider", "hibernate.multi_tenant.schema_mapper", "hibernate.multi_tenant.credentials_mapper");
+
+private static final String TARGET = "targetDataSource";
 
     private Pools() {}
 
@@ -48,7 +51,7 @@ final class Pools {
     static boolean mayRoute(Object manager, Object source) {
         return !isPlain(source)
                 || (property(manager, "entityManagerFactory.properties") instanceof Map<?, ?> settings
-                        && settings.containsKey("hibernate.multi_tenant_connection_provider"));
+                        && MULTITENANCY.stream().anyMatch(settings::containsKey));
     }
 
     /** Whether it is a pool, or a proxy of Spring itself for one. */

@@ -1,5 +1,10 @@
 package dev.inlay.spring.job;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.inlay.spring.job.elsewhere.BaseInOtherPackage;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.Durable;
@@ -70,7 +75,13 @@ class DurableDeclarationTests {
         void load(List<Class<?>> types) {}
     }
 
-    static class Compiled {
+    static class Hidden { @Bean @Lazy Object reports() { return new Reports(); } }
+
+@EnableAsync static class Asynchronous {}
+
+static class Inheriting extends BaseInOtherPackage {}
+
+static class Compiled {
         @Durable
         void send() {}
     }
@@ -99,7 +110,10 @@ class DurableDeclarationTests {
     }
 
     @Test
-    void beansOfOneClassHaveAJobEach() {
+    void aScheduleThatTheTypeOfItsBeanHidesIsRefused() {
+runner.withUserConfiguration(Enabled.class, Hidden.class).run(context -> assertThatThrownBy(() -> context.getBean("reports")).hasStackTraceContaining("Reports.send with @Durable and @Scheduled would never run")); }
+
+@Test void beansOfOneClassHaveAJobEach() {
         runner.withBean(Enabled.class)
                 .withBean("east", Reports.class)
                 .withBean("west", Reports.class)
@@ -138,7 +152,8 @@ class DurableDeclarationTests {
         assertRefused(
                 reports.withBean(ScheduledAnnotationBeanPostProcessor.class),
                 "replace that bean with @EnableScheduling");
-        assertRefused(runner.withBean(Overloads.class), "give one of them another name");
+        assertRefused(runner.withUserConfiguration(Asynchronous.class, Inheriting.class), "is package-private in another package");
+assertRefused(runner.withBean(Overloads.class), "give one of them another name");
         assertRefused(runner.withBean(WithClass.class), "has a parameter with a Class");
         assertRefused(runner.withBean(Early.class), "enqueue in an ApplicationRunner");
     }

@@ -10,7 +10,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /** Finds the methods that a proxy cannot intercept. */
-final class ProxyCheck {
+public final class ProxyCheck {
 
     private static final Pattern ADVICE = Pattern.compile(
             "org\\.springframework\\.((transaction|cache|retry|resilience)\\.annotation\\.(?!Enable)"
@@ -30,8 +30,7 @@ final class ProxyCheck {
             return ClassUtils.hasMethod(exposed, method.getName(), method.getParameterTypes())
                     ? null
                     : "cannot be called, because the proxy of its bean has only the interfaces (cure: declare it in one, or set spring.aop.proxy-target-class=true)";
-        } else if (modifiers == 0) {
-            return null;
+        } else if (modifiers == 0) { return isProxied && !canOverride(exposed, method) ? "is package-private in another package, so the proxy of its bean cannot pass calls on to it (cure: make it protected or public)" : null;
         }
         String cause = "is " + Modifier.toString(modifiers) + ", so ";
         String cure = " (cure: remove that modifier; in Kotlin, use the compiler plugin kotlin-spring)";
@@ -44,4 +43,7 @@ final class ProxyCheck {
                 .map(each -> cause + "no proxy applies its @" + each.getType().getSimpleName() + cure)
                 .orElse(null);
     }
+
+/** Whether a subclass in the package of the type can override the method. */
+public static boolean canOverride(Class<?> type, Method method) { int modifiers = method.getModifiers(); return (modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0 && ((modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0 || method.getDeclaringClass().getPackageName().equals(type.getPackageName())); }
 }

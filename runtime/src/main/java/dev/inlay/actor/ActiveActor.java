@@ -25,6 +25,7 @@ final class ActiveActor {
     private final AtomicBoolean isEnding = new AtomicBoolean();
     private final Sinks.Empty<Void> end = Sinks.empty();
     private volatile long lastCall;
+    private volatile long expectedCall;
     private @Nullable ActorTimers timers;
     private boolean hasNoMoreTimers;
     private List<Turn> turns = List.of();
@@ -43,6 +44,7 @@ final class ActiveActor {
         this.type = type;
         this.calls = new CallQueue(type.settings().maxCallDepth());
         this.lastCall = now;
+        this.expectedCall = now;
     }
 
     ActorKey key() {
@@ -78,6 +80,10 @@ final class ActiveActor {
         lastCall = now;
     }
 
+    void expectCallAt(long nanoTime) {
+        expectedCall = nanoTime;
+    }
+
     /** The nanoseconds since the end of the last call. */
     long unusedFor(long now) {
         return now - lastCall;
@@ -85,7 +91,7 @@ final class ActiveActor {
 
     /** In how many nanoseconds the actor is idle; not positive if it is. */
     long idleIn(long now) {
-        return settings().idleTimeout().toNanos() - unusedFor(now);
+        return settings().idleTimeout().toNanos() - Math.min(unusedFor(now), now - expectedCall);
     }
 
     /** The timers; null if the actor never had one. */

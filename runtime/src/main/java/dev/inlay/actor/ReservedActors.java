@@ -126,6 +126,11 @@ record ReservedActors(
         }
 
         @Override
+        public void expectCallAt(long nanoTime) {
+            activation.expectCallAt(nanoTime);
+        }
+
+        @Override
         public void end() {
             active.deactivate(activation).subscribe();
         }

@@ -43,6 +43,9 @@ public interface FencedState {
     /** The activation has this much state in memory, which counts towards the eviction of actors. Without any, it leaves no fence. */
     void holds(long bytes);
 
+    /** The idle timeout begins no earlier than at this monotonic time. The actor can still be evicted or moved. */
+    void expectCallAt(long nanoTime);
+
     /** Deactivates the actor when its calls have ended. */
     void end();
 

@@ -1,7 +1,10 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.actor.internal.FencedState;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -24,8 +27,8 @@ final class Guard {
     /** Of a guard that replaces one that has fired. */
     static final Duration DELAY = Duration.ofSeconds(10);
 
-    /** The same while thousands of workflows wait for their activities. Shorter than the idle timeout of their actors. */
-    private static final Duration BACKLOG_DELAY = Duration.ofSeconds(25);
+    /** Between renewals while thousands of workflows wait for their activities. Each costs the scheduler two writes. */
+    private static final int BACKLOG_PERIOD_SECONDS = 60;
 
     /** Most steps and activities end within this time, and after a crash somebody may be waiting for them. */
     static final Duration FIRST_DELAY = Duration.ofSeconds(3);
@@ -35,15 +38,17 @@ final class Guard {
     private static final String PREFIX = Reminders.NEW_EVENT + "-guard-";
 
     private final String instanceId;
+    private final FencedState activation;
     private final String ownPrefix;
     private final Reminders reminders;
     private final TimeSource time;
     private int created;
     private volatile @Nullable String name;
 
-    Guard(String instanceId, String activationId, Reminders reminders, TimeSource time) {
+    Guard(String instanceId, FencedState activation, Reminders reminders, TimeSource time) {
         this.instanceId = instanceId;
-        this.ownPrefix = PREFIX + activationId + "-";
+        this.activation = activation;
+        this.ownPrefix = PREFIX + activation.activationId() + "-";
         this.reminders = reminders;
         this.time = time;
     }
@@ -62,20 +67,34 @@ final class Guard {
 
     /** Creates the guard unless it exists. */
     Mono<Void> ensure() {
-        return ensure(FIRST_DELAY);
+        return exists() ? Mono.empty() : create(time.now().plus(FIRST_DELAY));
     }
 
     /** The same when a guard has fired. What is still owed then takes long. */
     Mono<Void> renew(boolean hasBacklog) {
-        return ensure(hasBacklog ? BACKLOG_DELAY : DELAY);
-    }
-
-    private Mono<Void> ensure(Duration delay) {
         if (exists()) {
             return Mono.empty();
         }
+        Instant now = time.now();
+        Instant due = now.plus(DELAY);
+        if (hasBacklog) {
+            due = ownSecondAfter(due);
+            activation.expectCallAt(time.nanoTime() + Duration.between(now, due).toNanos());
+        }
+        return create(due);
+    }
+
+    /** Spreads a burst of workflows evenly over the period. The guards of one second share the scheduler's claims and commits. */
+    private Instant ownSecondAfter(Instant earliest) {
+        // The hash codes of numbered ids would leave some seconds empty.
+        int own = new SplittableRandom(instanceId.hashCode()).nextInt(BACKLOG_PERIOD_SECONDS);
+        long first = earliest.getEpochSecond() + 1;
+        return Instant.ofEpochSecond(first + Math.floorMod(own - first, BACKLOG_PERIOD_SECONDS));
+    }
+
+    private Mono<Void> create(Instant due) {
         String next = ownPrefix + ++created;
-        return reminders.create(instanceId, next, time.now().plus(delay)).doOnSuccess(done -> name = next);
+        return reminders.create(instanceId, next, due).doOnSuccess(done -> name = next);
     }
 
     /** For an activation that ends with events in the inbox. Lets the next one begin soon; if this fails, it does after the delay. */

@@ -93,7 +93,7 @@ final class WorkflowActor {
         this.parts = parts;
         this.time = parts.time();
         this.store = new InstanceStore(key, actors);
-        this.guard = new Guard(key.id(), store.state().activationId(), parts.reminders(), time);
+        this.guard = new Guard(key.id(), store.state(), parts.reminders(), time);
         this.reports = new ActivityReports(actors.areShared(), time);
         this.debts = new Debts(
                 parts.effects(),
@@ -338,7 +338,9 @@ final class WorkflowActor {
         isWokenInVain = !Guard.isGuard(reminder) && instance.inbox().isEmpty();
         boolean inheritsRow = inherits && indexRow.isIndexed();
         boolean isOwing = isOwing() || inheritsRow || inherited.stream().anyMatch(Obligation::needsGuard);
-        Mono<Void> guarded = isOwing ? guard.renew(parts.effects().hasBacklog()) : Mono.empty();
+        // The guard also retries a step that cannot run, and keeps it reported as stuck.
+        boolean waitsInBacklog = parts.effects().hasBacklog() && !steps.isInboxDue();
+        Mono<Void> guarded = isOwing ? guard.renew(waitsInBacklog) : Mono.empty();
         whileBusy(letter, isOwn ? guarded : guarded.then(store.checkFence(inherits)), !isOwn, () -> {
             inherited.forEach(each -> debts.add(each, true));
             if (inheritsRow) {

@@ -72,6 +72,7 @@ final class Lab {
     Function<LabInstance, EmbeddedWorker> embedded;
 
     int maxBodySize = MAX_BODY_SIZE;
+    Duration slowTime = Duration.ofMinutes(1);
     Duration stepTime = Duration.ZERO;
     boolean returnsTokens = true;
     int lossPercentage;
@@ -172,7 +173,7 @@ final class Lab {
                             Events.failure("Broken", request.getInput().getValue()))
                     .build());
         }
-        return Mono.delay(request.getName().equals("slow") ? Duration.ofMinutes(1) : Duration.ZERO, clock)
+        return Mono.delay(request.getName().equals("slow") ? slowTime : Duration.ZERO, clock)
                 .thenReturn(response.setResult(request.getInput()).build());
     }
 

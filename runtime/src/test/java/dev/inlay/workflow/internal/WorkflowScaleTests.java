@@ -10,6 +10,7 @@ import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -140,6 +141,35 @@ class WorkflowScaleTests {
         assertThat(lab.activities.size()).isLessThanOrEqualTo(count * (restarts + 1) + 1);
         assertThat(lab.store.writes).isLessThan(count * (restarts + 1) * 4);
         lab.pass(Duration.ofMinutes(1));
+        assertThat(lab.scheduler.names()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aBacklogRenewsItsGuardsEvenlyOnceAMinuteAndIsRecoveredAfterACrash() {
+        int count = 1_020;
+        Lab lab = lab(1, new WorkflowSettings(false, 0, count, Map.of()));
+        lab.slowTime = Duration.ofMinutes(5);
+        startAll(lab, count, "call", "slow");
+        lab.pass(Duration.ofSeconds(20));
+        long operations = lab.store.operations;
+        Map<String, Integer> byDueTime = new HashMap<>();
+        lab.clock.advanceTimeTo(
+                Instant.ofEpochSecond(lab.time.now().getEpochSecond() + 1).plusMillis(500));
+        lab.scheduler.onAdd = guard -> byDueTime.merge(guard.dueTime(), 1, Integer::sum);
+
+        lab.pass(Duration.ofMinutes(2));
+
+        assertThat(byDueTime.values()).hasSize(120).allMatch(guards -> guards < count / 25);
+        assertThat(byDueTime.values().stream().mapToInt(Integer::intValue).sum())
+                .isEqualTo(2 * count);
+        assertThat(lab.store.operations).as("no workflow was activated again").isEqualTo(operations);
+
+        lab.slowTime = Duration.ZERO;
+        lab.killAll();
+        lab.pass(Duration.ofSeconds(75));
+
+        assertThat(lab.activities.size()).isEqualTo(2 * count);
         assertThat(lab.scheduler.names()).isEmpty();
     }
 

@@ -55,6 +55,8 @@ public final class FakePlacement extends PlacementGrpc.PlacementImplBase impleme
         try {
             this.server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .directExecutor()
+                    // By default, gRPC disconnects an idle runtime for its pings.
+                    .permitKeepAliveTime(1, TimeUnit.SECONDS)
                     .addService(this)
                     .build()
                     .start();

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,8 @@ public final class FakeScheduler extends SchedulerGrpc.SchedulerImplBase impleme
             Server started = NettyServerBuilder.forAddress(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                     .directExecutor()
+                    // By default, gRPC disconnects an idle runtime for its pings.
+                    .permitKeepAliveTime(1, TimeUnit.SECONDS)
                     .addService(this)
                     .build()
                     .start();

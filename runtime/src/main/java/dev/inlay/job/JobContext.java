@@ -1,5 +1,6 @@
 package dev.inlay.job;
 
+import org.slf4j.event.Level;
 import dev.inlay.job.internal.run.ActiveRun;
 import java.time.Instant;
 
@@ -50,10 +51,18 @@ public interface JobContext {
     void progress(long done, long total, String message);
 
     /**
-     * Adds a line to {@linkplain JobRun#log the log of this run} in the history, but not to the log of the application. The call does not
-     * wait for the store. The history keeps the latest lines: about 100 short ones, or 8 long ones.
+     * Logs a line at the level {@code INFO}, as {@link #log(Level, String)} does.
      *
-     * @param message a text for people, of which 1,000 characters are kept
+     * @param message a text for people
      */
-    void log(String message);
+    default void log(String message) { log(Level.INFO, message); }
+
+    /**
+     * Adds a line to {@linkplain JobRun#log the log of this run} in the history, and writes it to the application's log under the name of
+     * this interface. The call does not wait for the store. The history keeps the latest lines: about 100 short ones, or 8 long ones.
+     *
+     * @param level the severity. The history keeps all levels
+     * @param message a text for people, of which the history keeps 1,000 characters
+     */
+    void log(Level level, String message);
 }

@@ -1,5 +1,6 @@
 package dev.inlay.job;
 
+import org.slf4j.event.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param due the due time
  * @param started when the method was called
  * @param duration how long the method has run, or has run so far
- * @param instance the host name and the process id of the instance
+ * @param instance the host name and the process id of the instance, or an empty string if no instance had the job
  * @param progress what the method has last reported to its {@link JobContext}, or {@code null}
  * @param failure the exception with its causes and the top of their stack traces, or {@code null} unless the attempt has failed
- * @param log the latest lines that the method has passed to {@link JobContext#log}, the oldest first
+ * @param log the latest lines that the method has passed to {@link JobContext#log(Level, String)}, the oldest first
  */
 public record JobRun(
         String id,
@@ -48,7 +49,7 @@ public record JobRun(
         SUCCEEDED,
         /** The method has thrown an exception, or has timed out. */
         FAILED,
-        /** {@link JobClient#cancel} has stopped the attempt. */
+        /** {@link JobClient#cancel} has stopped the attempt, or has deleted the job before it began. */
         CANCELLED,
         /** The instance has crashed or was cut off during the attempt, which is therefore repeated. */
         LOST
@@ -67,7 +68,8 @@ public record JobRun(
      * A line in the log of a run.
      *
      * @param time when the method has written the line
+     * @param level the severity of the line
      * @param message the text of the line
      */
-    public record LogLine(Instant time, String message) {}
+    public record LogLine(Instant time, Level level, String message) {}
 }

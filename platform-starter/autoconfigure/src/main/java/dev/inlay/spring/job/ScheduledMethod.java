@@ -56,7 +56,7 @@ record ScheduledMethod(
             ListableBeanFactory beans,
             StringValueResolver texts,
             JobClient client,
-            TimeSource time) {
+            TimeSource time, boolean isSelected) {
         if (!method.method().parameters().isEmpty()) {
             throw method.invalid("has @Scheduled and parameters (expected: no parameters)");
         }
@@ -66,9 +66,9 @@ record ScheduledMethod(
                 .toList();
         DurableScheduling scheduling = scheduling(method, beans);
         if (scheduling == null) {
-            LOG.warn(
+            if (isSelected) { LOG.warn(
                     "This instance does not run the @Scheduled method '{}', because scheduling is not enabled (cure: @EnableScheduling, unless that is intended)",
-                    name);
+                    name); }
             return new ScheduledMethod(jobs, Map.of(), null);
         }
         scheduling.register(method.method().method());

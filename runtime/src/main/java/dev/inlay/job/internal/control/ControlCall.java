@@ -19,8 +19,8 @@ public record ControlCall<Q, A>(
             new ControlCall<>("Paused", String.class, String[].class, PausedNames::list);
     public static final ControlCall<String, Boolean> RUN_NOW =
             new ControlCall<>("RunNow", String.class, Boolean.class, JobCommands::runNow);
-    public static final ControlCall<String, Boolean> CANCEL =
-            new ControlCall<>("Cancel", String.class, Boolean.class, JobCommands::cancel);
+    public static final ControlCall<CancelRequest, Boolean> CANCEL =
+            new ControlCall<>("Cancel", CancelRequest.class, Boolean.class, JobCommands::cancel);
     public static final ControlCall<TriggerRef, Boolean> MAY_START =
             new ControlCall<>("MayStart", TriggerRef.class, Boolean.class, JobCommands::mayStart);
     public static final ControlCall<StartRate, StartRate.Grant> TAKE_STARTS =

@@ -1,5 +1,9 @@
 package dev.inlay.job.internal.run;
 
+import org.slf4j.LoggerFactory;
+import dev.inlay.internal.schedule.Progress;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.UndeliveredException;
@@ -24,7 +28,7 @@ import reactor.core.publisher.Sinks;
 /** A trigger from its arrival in this instance until its method has ended. Thread-safe. */
 public final class ActiveRun implements JobContext {
 
-    private static final ThreadLocal<@Nullable ActiveRun> CURRENT = new ThreadLocal<>();
+    private static final Logger LOG = LoggerFactory.getLogger(JobContext.class); private static final ThreadLocal<@Nullable ActiveRun> CURRENT = new ThreadLocal<>();
     private static final int MAX_MESSAGE = 200;
 
     private final DueJob job;
@@ -97,8 +101,8 @@ public final class ActiveRun implements JobContext {
     }
 
     @Override
-    public void log(String message) {
-        log.add(time.now(), String.valueOf(message));
+    public void log(Level level, String message) { LOG.atLevel(level).log("{}: {}", name(), message);
+        log.add(time.now(), level, String.valueOf(message));
     }
 
     DueJob job() {

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.run;
 
+import org.slf4j.event.Level;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.control.RunSizes;
 import java.time.Instant;
@@ -17,8 +18,8 @@ final class RunLog {
     private final Deque<JobRun.LogLine> lines = new ArrayDeque<>(0);
     private long size;
 
-    synchronized void add(Instant time, String message) {
-        JobRun.LogLine line = new JobRun.LogLine(time, FailureText.shorten(message, MAX_MESSAGE));
+    synchronized void add(Instant time, Level level, String message) {
+        JobRun.LogLine line = new JobRun.LogLine(time, level, FailureText.shorten(message, MAX_MESSAGE));
         lines.addLast(line);
         size += RunSizes.of(line);
         while (size > MAX_SIZE) {

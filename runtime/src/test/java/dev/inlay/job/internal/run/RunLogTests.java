@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.run;
 
+import org.slf4j.event.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.JobRun;
@@ -13,7 +14,7 @@ class RunLogTests {
     @Test
     void keepsTheLatestLinesThatFit() {
         for (int i = 1; i <= 10_000; i++) {
-            log.add(Instant.EPOCH, "Processing item " + i);
+            log.add(Instant.EPOCH, Level.INFO, "Processing item " + i);
         }
 
         assertThat(log.latest(Long.MAX_VALUE)).hasSizeBetween(100, 120);
@@ -25,7 +26,7 @@ class RunLogTests {
 
     @Test
     void shortensALongLine() {
-        log.add(Instant.EPOCH, "x".repeat(1 << 20));
+        log.add(Instant.EPOCH, Level.INFO, "x".repeat(1 << 20));
 
         assertThat(log.latest(Long.MAX_VALUE))
                 .extracting(JobRun.LogLine::message)

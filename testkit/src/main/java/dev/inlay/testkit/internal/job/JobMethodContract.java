@@ -1,5 +1,6 @@
 package dev.inlay.testkit.internal.job;
 
+import org.slf4j.event.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -264,10 +265,21 @@ public abstract class JobMethodContract extends SchedulerContract {
     }
 
     @Test
-    void aCancellationStopsARunWithoutARetryAndKeepsASchedule() {
+    void aJobThatIsCancelledBeforeItsTimeAppearsInTheHistory() {
+startWith(PLAIN, job -> Mono.empty());
+jobs.schedule("mail-1", JobOptions.after(Duration.ofDays(1)));
+
+assertThat(jobs.cancel("mail-1")).isTrue();
+assertThat(jobs.cancel("mail-1")).isFalse();
+
+assertThat(jobs.runs("mail-1", 5)).extracting(JobRun::state).containsExactly(JobRun.State.CANCELLED);
+assertThat(mail().lastSuccess()).isNull();
+}
+
+@Test void aCancellationStopsARunWithoutARetryAndKeepsASchedule() {
         startWith(policy(5, Duration.ZERO, 0, null), job -> {
             job.progress(1, 3, "page");
-            job.log("page \"1\"\n\0東");
+            job.log(Level.DEBUG, "page \"1\"\n\0東");
             return released.asMono();
         });
         jobs.schedule("mail-once", NOW);
@@ -286,7 +298,7 @@ public abstract class JobMethodContract extends SchedulerContract {
                 .extracting(JobRun::state)
                 .containsExactly(JobRun.State.CANCELLED, JobRun.State.CANCELLED);
         assertThat(jobs.runs("mail-once", 5))
-                .flatExtracting(JobRun::log)
+                .flatExtracting(JobRun::log).allMatch(line -> line.level() == Level.DEBUG)
                 .extracting(JobRun.LogLine::message)
                 .containsExactly("page \"1\"\n\0東");
         assertThat(jobs.status("mail-once")).isNull();

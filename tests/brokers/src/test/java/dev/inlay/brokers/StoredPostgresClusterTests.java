@@ -3,9 +3,12 @@ package dev.inlay.brokers;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
 import dev.inlay.formats.StoredClusterKit;
+import dev.inlay.formats.StoredClusterTasksKit;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedPostgres.class)
@@ -35,5 +38,25 @@ class StoredPostgresClusterTests extends StoredClusterKit {
     @Override
     protected Map<String, String> load() throws IOException, SQLException {
         return LoadedDatabase.of(server, "cedbf669/cluster-postgresql.sql").metadata();
+    }
+
+    @Nested
+    class Tasks extends StoredClusterTasksKit {
+
+        @Override
+        protected Failure failure() {
+            return new Failure(Instant.parse("2026-11-02T08:51:34.336682Z"), "d41e368810d09a71", "vm:23458");
+        }
+
+        @Override
+        protected ComponentFactory factory() {
+            return new PostgresClusterStoreFactory();
+        }
+
+        @Override
+        protected Map<String, String> load() throws IOException, SQLException {
+            return LoadedDatabase.of(server, "after-89d4ba38/cluster-tasks-postgresql.sql")
+                    .metadata();
+        }
     }
 }

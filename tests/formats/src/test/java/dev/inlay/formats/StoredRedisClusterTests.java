@@ -4,9 +4,11 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.redis.RedisClusterStoreFactory;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 
 /** The members and jobs of a cluster of instances, in one Redis server. */
 @SuppressWarnings("NullAway.Init")
@@ -37,8 +39,31 @@ class StoredRedisClusterTests extends StoredClusterKit {
 
     @Override
     protected Map<String, String> load() throws IOException {
+        return replaceData("cedbf669/cluster.redis");
+    }
+
+    private static Map<String, String> replaceData(String fixture) throws IOException {
         redis.commands().flushall();
-        RedisScript.load(new Fixture("cedbf669/cluster.redis"), redis);
+        RedisScript.load(new Fixture(fixture), redis);
         return Map.of("redisHost", redis.address(), "readTimeout", "60s");
+    }
+
+    @Nested
+    class Tasks extends StoredClusterTasksKit {
+
+        @Override
+        protected Failure failure() {
+            return new Failure(Instant.parse("2026-11-02T08:59:04.532127Z"), "978bb8be7f525d3d", "vm:24299");
+        }
+
+        @Override
+        protected ComponentFactory factory() {
+            return new RedisClusterStoreFactory();
+        }
+
+        @Override
+        protected Map<String, String> load() throws IOException {
+            return replaceData("after-89d4ba38/cluster-tasks.redis");
+        }
     }
 }

@@ -16,7 +16,9 @@ import dev.inlay.job.TaskOptions;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Run;
+import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.Workflow;
+import dev.inlay.workflow.WorkflowContext;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
@@ -26,6 +28,7 @@ import io.micrometer.tracing.brave.bridge.BraveTracer;
 import io.micrometer.tracing.handler.DefaultTracingObservationHandler;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -65,7 +68,7 @@ import reactor.core.publisher.Flux;
 @EnableCaching
 @EnableRetry
 @EnableMethodSecurity
-@Import({Office.Desk.class, Office.Streams.class, Tasks.class, Office.Witness.class})
+@Import({Office.Desk.class, Office.Streams.class, Office.Batches.class, Tasks.class, Office.Witness.class})
 class Office {
 
     static final int POOL_SIZE = 5;
@@ -186,6 +189,13 @@ class Office {
         }
     }
 
+    static class Batches {
+        @Topic(name = "batch", maxEvents = 4, maxWaitMillis = 30_000)
+        public void batch(List<String> ids) {
+            ids.forEach(Script::run);
+        }
+    }
+
     @Actor("Clerk")
     public static class Clerk extends Work {
         private final ActorContext context;
@@ -227,6 +237,25 @@ class Office {
         @Run
         public void run(String method, String id) {
             ReflectionUtils.invokeMethod(ClassUtils.getMethod(Work.class, method, String.class), desk, id);
+        }
+    }
+
+    /** Runs a script in a child, in a workflow that it starts, and again after it has continued as new. */
+    @Workflow
+    public static class Tour {
+        private final WorkflowContext flow;
+
+        Tour(WorkflowContext flow) {
+            this.flow = flow;
+        }
+
+        @Run
+        public void run(String id, boolean hasContinued) {
+            flow.child(Errand.class).run("plain", id);
+            if (!hasContinued) {
+                flow.start(Errand.class, StartOptions.withId("beside-" + id), errand -> errand.run("plain", id));
+                flow.continueAsNew(id, true);
+            }
         }
     }
 }

@@ -84,4 +84,10 @@ public class Tasks {
     public Flux<String> flux(String id) {
         return Script.runAfterElements(id);
     }
+
+    @Durable(timeout = "300ms", backoff = "10ms")
+    @Transactional
+    public void impatient(String id) {
+        Script.run(id);
+    }
 }

@@ -98,7 +98,10 @@ final class RemovedMethods {
     /** A task names its method, so it waits for that one however long it takes. */
     void parking(Trigger trigger) {
         String target = trigger.target();
-        if (methods.isOffered(target) || !dispatcher.accepts(JobKeys.appOf(target))) {
+        if (!dispatcher.accepts(JobKeys.appOf(target))) {
+            return;
+        } else if (methods.isOffered(target)) {
+            warnIfStranded(trigger);
             return;
         }
         nextChecks.put(target, time.now().plus(WARNING_INTERVAL));
@@ -111,6 +114,20 @@ final class RemovedMethods {
                     method,
                     TaskNames.PREFIX,
                     method);
+        }
+    }
+
+    /** A local store is not polled, and no worker can read it. The job of a {@code @Scheduled} method may just await its initial delay. */
+    private void warnIfStranded(Trigger trigger) {
+        String target = trigger.target();
+        if (store.isLocal()
+                && !methods.hasCapacity(target)
+                && (JobKeys.isJobMethodTarget(target)
+                        || TaskNames.methodOf(trigger.job().getName()) != null)
+                && workerWarnings.tryAcquire()) {
+            LoopThread.LOG.warn(
+                    "Jobs of the method '{}' are due, but this instance does not run that method, and shares its jobs with no other (cure: set inlay.cluster.store here and in a worker, or check inlay.jobs.include and inlay.jobs.exclude)",
+                    JobKeys.methodOf(target));
         }
     }
 }

@@ -173,7 +173,13 @@ public final class TriggerLoop {
             Trigger routed = methods.route(first);
             boolean isDue = !at.isAfter(time.now());
             if (isDue && JobKeys.isMethodTarget(routed.target())) {
-                return store.create(routed, true, data, overwrite).doOnNext(created -> wakeFor(routed.target()));
+                return store.create(routed, true, data, overwrite).doOnNext(created -> {
+                    wakeFor(routed.target());
+                    if (store.isLocal()) {
+                        // No poll would notice that nobody runs it.
+                        thread.execute(() -> removed.parking(routed));
+                    }
+                });
             }
             if (isStopping || !isDue || !(pauses.areKnown() || JobKeys.isActorTarget(first.target()))) {
                 return store.create(first, false, data, overwrite).doOnNext(created -> wakeAt(at));

@@ -2,6 +2,8 @@ package dev.inlay.internal.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import dev.inlay.component.LogLines;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,13 +123,7 @@ class CrashGuardTests {
 
     @Test
     void only_the_head_of_a_backlog_is_counted() {
-        CrashGuard guard = restart();
-        BackgroundMethod method = new BackgroundMethod(
-                new MethodLimits("method", 1, true, null, true, null),
-                new NoAdvice(),
-                new WorkAdmission(TimeSource.of(clock)),
-                StoredContext.NONE,
-                guard);
+        BackgroundMethod method = method(restart());
 
         for (int i = 0; i < 1000; i++) {
             subscribe(method.repeat("job" + i, Mono.fromRunnable(() -> log.add("job"))));
@@ -135,6 +131,31 @@ class CrashGuardTests {
 
         assertThat(log).hasSize(1000).containsOnly("job");
         assertThat(reads).isEqualTo(MethodLimits.RECOMMENDED + 1);
+    }
+
+    @Test
+    void a_method_that_ignores_its_interrupt_is_reported_with_its_stack_after_ten_seconds() {
+        try (LogLines lines = new LogLines(BackgroundMethod.class)) {
+            subscribe(method(restart()).reportIgnoredStop(Thread.currentThread()));
+            clock.advanceTimeBy(Duration.ofSeconds(9));
+            assertThat(lines.at(Level.ERROR)).isEmpty();
+
+            clock.advanceTimeBy(Duration.ofSeconds(1));
+
+            assertThat(lines.at(Level.ERROR))
+                    .singleElement()
+                    .asString()
+                    .contains("method was interrupted", "cure:", "getStackTrace");
+        }
+    }
+
+    private BackgroundMethod method(CrashGuard guard) {
+        return new BackgroundMethod(
+                new MethodLimits("method", 1, true, null, true, null),
+                new NoAdvice(),
+                new WorkAdmission(TimeSource.of(clock)),
+                StoredContext.NONE,
+                guard);
     }
 
     private static final class NoAdvice implements MethodAdvice {

@@ -7,6 +7,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,5 +108,31 @@ class WorkAdmissionTests {
         running.forEach(each -> admission.release(each, true));
 
         assertThat(waiting).map(each -> each.hasPlace).containsExactly(true, false, true, true, false);
+}
+
+@Test
+    void each_waiting_method_gets_a_connection_and_the_highest_priority_gets_the_rest() {
+        assertThat(connectionsOfTwoMethods(10)).containsExactly(1L, 7L);
+    }
+
+    @Test
+    void methods_of_equal_priority_share_the_connections_evenly() {
+        assertThat(connectionsOfTwoMethods(0)).containsExactly(4L, 4L);
+    }
+
+    /** Both have a backlog when a third method returns its eight connections of a pool of ten. */
+    private List<Long> connectionsOfTwoMethods(int priorityOfSecond) {
+        ConnectionShare pool = new ConnectionShare(9, 10);
+        List<Ticket> earlier = eightCalls(pool, 0);
+        List<List<Ticket>> backlogs = List.of(eightCalls(pool, 0), eightCalls(pool, priorityOfSecond));
+        earlier.forEach(each -> admission.release(each, true));
+        return backlogs.stream()
+                .map(calls -> calls.stream().filter(each -> each.hasPlace).count())
+                .toList();
+    }
+
+    private List<Ticket> eightCalls(ConnectionShare pool, int priority) {
+        WorkAdmission.Lane lane = method(pool, true);
+        return Stream.generate(() -> call(lane, priority)).limit(8).toList();
     }
 }

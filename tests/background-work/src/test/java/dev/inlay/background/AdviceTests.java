@@ -111,8 +111,8 @@ class AdviceTests extends BackgroundContract {
         Class<?> proxy = new ProxyFactory(new Unreachable()).getProxy().getClass();
         Method method = Unreachable.class.getDeclaredMethod(name);
 
-        BackgroundMethods.of(released).check(proxy, method, false, IllegalStateException::new);
-        assertThatThrownBy(() -> BackgroundMethods.of(latest).check(proxy, method, false, IllegalStateException::new))
+        BackgroundMethods.of(released).check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new);
+        assertThatThrownBy(() -> BackgroundMethods.of(latest).check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new))
                 .hasMessageContaining(problem);
     }
 

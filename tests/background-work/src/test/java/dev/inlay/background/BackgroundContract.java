@@ -87,7 +87,7 @@ abstract class BackgroundContract {
     }
 
     static HintStore crashes() {
-        return SideStore.of(
+        return SideStore.unobserved(
                 latest.getBean(InlayRuntime.class).client(LazyWorkflows.class).context(), "crashes", CrashGuard.MEMORY);
     }
 

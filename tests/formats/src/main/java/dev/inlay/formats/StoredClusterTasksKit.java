@@ -110,7 +110,7 @@ public abstract class StoredClusterTasksKit {
                                 Duration.ZERO,
                                 failure().instance(),
                                 new JobRun.Progress(3, 10, "rendering"),
-                                "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused"));
+                                "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused", List.of()));
         assertThat(jobs.runs("Mailer.print", 10))
                 .extracting(JobRun::job, JobRun::state, JobRun::started)
                 .containsExactlyInAnyOrder(

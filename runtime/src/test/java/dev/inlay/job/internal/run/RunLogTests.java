@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.run;
 
+import dev.inlay.job.internal.store.Documents;
 import org.slf4j.event.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,4 +33,11 @@ class RunLogTests {
                 .extracting(JobRun.LogLine::message)
                 .containsExactly("x".repeat(1000) + "…");
     }
+
+@Test void aStoredRunOpensWithItsLog() {
+// A stored format: never change it.
+String stored = """
+                {"id":"1","job":"a","method":"a","state":"SUCCEEDED","log":[{"time":"1970-01-01T00:00:01Z","level":"WARN","message":"late"}]}""";
+
+assertThat(Documents.decode("run", stored, JobRun.class).log()).containsExactly(new JobRun.LogLine(Instant.ofEpochSecond(1), Level.WARN, "late")); }
 }

@@ -403,7 +403,7 @@ class TaskTransactionTests {
     }
 
     @Test
-    void aDeletionThatLaterTasksWouldOvertakeIsRefused() {
+    void a_deletion_that_later_tasks_would_overtake_is_refused() {
         String name = cluster.send("kept", LATER);
 
         assertThatThrownBy(() -> cluster.inJpa(status -> cluster.jobs().delete(name)))
@@ -411,5 +411,55 @@ class TaskTransactionTests {
         assertThat(cluster.jobs().status(name)).isNotNull();
         cluster.jobs().delete(name);
         assertThat(cluster.jobs().status(name)).isNull();
+    }
+
+    @ParameterizedTest
+    @MethodSource("shops")
+    void a_task_is_neither_found_nor_run_before_the_commit(Shop shop) {
+        shop.inJpa(status -> {
+            String name = shop.send("committed", TaskOptions.now());
+            shop.client().immediately().blocking().enqueue(Mails.class, mails -> mails.send("at once"));
+            await().atMost(LIMIT).until(() -> !RUNS.isEmpty());
+
+            assertThat(shop.jobs().status(name)).isNull();
+            assertThat(shop.jobs().cancel(name)).isFalse();
+            assertThat(RUNS).containsExactly("at once");
+        });
+
+        shop.assertRuns("at once", "committed");
+    }
+
+    @ParameterizedTest
+    @MethodSource("shops")
+    void the_arguments_of_a_task_in_a_transaction_have_at_most_512_kib(Shop shop) {
+        String largest = "x".repeat(512 * 1024 - "[\"\"]".length());
+
+        shop.inJpa(status -> {
+            assertThatThrownBy(() -> shop.send(largest + "x"))
+                    .hasMessageContaining("at most")
+                    .hasMessageNotContaining("xxx");
+            shop.send(largest);
+        });
+
+        shop.assertRuns(largest);
+    }
+
+    @Test
+    void a_user_who_may_not_insert_jobs_enqueues_through_the_outbox() {
+        // Each transaction of a tenant has a new connection, so the role ends with it.
+        TENANT.set("cluster");
+        cluster.sql()
+                .execute(
+                        "create role clerk; grant all on all tables in schema public to clerk;"
+                                + " alter default privileges grant all on tables to clerk; revoke insert on inlay_cluster_jobs from clerk");
+
+        cluster.inJpa(status -> {
+            cluster.sql().execute("set role clerk");
+            cluster.send("relayed");
+            assertThat(cluster.sql().queryForList("select pubsub from inlay_outbox", String.class))
+                    .containsExactly("inlay:tasks");
+        });
+
+        cluster.assertRuns("relayed");
     }
 }

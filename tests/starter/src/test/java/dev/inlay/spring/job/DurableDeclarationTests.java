@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
+import dev.inlay.job.JobMethodStatus;
 import dev.inlay.spring.BootClasses;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
@@ -81,7 +82,12 @@ class DurableDeclarationTests {
 
 static class Inheriting extends BaseInOtherPackage {}
 
-static class Compiled {
+    static class Named {
+        @Durable("${name}")
+        void send() {}
+    }
+
+    static class Compiled {
         @Durable
         void send() {}
     }
@@ -122,6 +128,17 @@ runner.withUserConfiguration(Enabled.class, Hidden.class).run(context -> assertT
     }
 
     @Test
+    void beansThatShareANameFromTheAnnotationGetTheirOwnNamesAppended() {
+        runner.withPropertyValues("name=mail")
+                .withBean("east", Named.class)
+                .withBean("west", Named.class)
+                .run(context -> assertThat(
+                                context.getBean(JobClient.class).blocking().methods())
+                        .extracting(JobMethodStatus::name)
+                        .containsExactly("mail.east", "mail.west"));
+    }
+
+    @Test
     void withoutEnableSchedulingNothingIsScheduled(CapturedOutput log) {
         runner.withBean(Reports.class)
                 .run(context ->
@@ -153,7 +170,8 @@ runner.withUserConfiguration(Enabled.class, Hidden.class).run(context -> assertT
                 reports.withBean(ScheduledAnnotationBeanPostProcessor.class),
                 "replace that bean with @EnableScheduling");
         assertRefused(runner.withUserConfiguration(Asynchronous.class, Inheriting.class), "is package-private in another package");
-assertRefused(runner.withBean(Overloads.class), "give one of them another name");
+        assertRefused(runner.withBean(Named.class).withPropertyValues("name=" + "n".repeat(201)), "at most 200");
+        assertRefused(runner.withBean(Overloads.class), "give one of them another name");
         assertRefused(runner.withBean(WithClass.class), "has a parameter with a Class");
         assertRefused(runner.withBean(Early.class), "enqueue in an ApplicationRunner");
     }

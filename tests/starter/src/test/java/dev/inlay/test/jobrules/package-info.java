@@ -1,0 +1,4 @@
+@NullMarked
+package dev.inlay.test.jobrules;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.inlay.actor;
 
-import dev.inlay.internal.call.Ticket;
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.time.TimeSource;
@@ -44,9 +44,9 @@ final class TriggerSlots {
             ActiveActor actor, ActorKey key, ActorTrigger trigger, Function<RefCountedPermit, Mono<T>> delivery) {
         Limiter slots = actor.host().isInProcess() ? inProcess : outOfProcess;
         Mono<T> inSlot = Mono.deferContextual(subscriber -> {
-            Ticket ticket = Ticket.of(subscriber);
+            AdmittedCall admittedCall = AdmittedCall.of(subscriber);
             // Those with the slots may be waiting for its connection, and the pool limits it anyway.
-            return withPermit(ticket != null && ticket.hasConnection() ? limiter(1) : slots, delivery);
+            return withPermit(admittedCall != null && admittedCall.hasConnection() ? limiter(1) : slots, delivery);
         });
         return withPermit(
                 actor.triggerOrder(() -> limiter(1)), first -> actor.host().admit(key, trigger, inSlot));

@@ -1,8 +1,8 @@
 package dev.inlay.job;
 
-import org.slf4j.event.Level;
 import dev.inlay.job.internal.run.ActiveRun;
 import java.time.Instant;
+import org.slf4j.event.Level;
 
 /**
  * The run of a job or of a background task, as its method sees it. The context is thread-safe, so the method can pass it to other
@@ -55,7 +55,9 @@ public interface JobContext {
      *
      * @param message a text for people
      */
-    default void log(String message) { log(Level.INFO, message); }
+    default void log(String message) {
+        log(Level.INFO, message);
+    }
 
     /**
      * Adds a line to {@linkplain JobRun#log the log of this run} in the history, and writes it to the application's log under the name of

@@ -12,8 +12,8 @@ import dev.inlay.job.internal.run.ActiveRun;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.job.internal.run.MethodRunner;
-import dev.inlay.job.internal.trigger.Attempt;
 import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
@@ -64,7 +64,7 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
                     "the application has no method with @Durable(\"" + TaskNames.methodOf(name) + "\")"));
         }
         return Mono.deferContextual(scheduler -> {
-            Attempt attempt = scheduler.getOrDefault(Attempt.class, null);
+            TriggerAttempt attempt = scheduler.getOrDefault(TriggerAttempt.class, null);
             return method == null
                     ? handlers.track(job, attempt, JobMethodStatus.OTHER, run -> callOther(job, function, run))
                     : handlers.track(job, attempt, method.definition().name(), run -> callMethod(job, method, run));

@@ -1,8 +1,8 @@
 package dev.inlay.job;
 
-import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.error.JobError;
 import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.job.internal.control.CancelRequest;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.RunQuery;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -53,7 +53,10 @@ record JobOperations(JobRegistry registry) {
                         "cancel",
                         name,
                         JobError.DELETE,
-                        afterReport(ControlCall.CANCEL, new CancelRequest(name, registry.methodNameOf(name), registry.history())).delayUntil(done -> registry.report()));
+                        afterReport(
+                                        ControlCall.CANCEL,
+                                        new CancelRequest(name, registry.methodNameOf(name), registry.history()))
+                                .delayUntil(done -> registry.report()));
     }
 
     private static boolean isInternal(String name) {

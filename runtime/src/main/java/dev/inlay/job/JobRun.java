@@ -1,10 +1,10 @@
 package dev.inlay.job;
 
-import org.slf4j.event.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * One attempt of a job or of a background task, from {@link JobClient#runs}.

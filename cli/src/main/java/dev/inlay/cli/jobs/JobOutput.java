@@ -64,7 +64,8 @@ final class JobOutput {
         terminal.out().println();
         terminal.heading(Cells.printable(run.text("job") + ", attempt " + run.text("attempt") + ":"));
         run.objects("log").forEach(line -> terminal.out()
-                .println("  " + Cells.time(line.time("time")) + " " + Cells.printable(line.text("level") + " " + line.text("message"))));
+                .println("  " + Cells.time(line.time("time")) + " "
+                        + Cells.printable(line.text("level") + " " + line.text("message"))));
         run.text("failure").lines().forEach(line -> terminal.out().println("  " + Cells.printable(line)));
     }
 }

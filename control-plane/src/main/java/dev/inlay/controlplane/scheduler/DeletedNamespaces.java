@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.scheduler;
 
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.trigger.JobKeys;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -68,9 +68,9 @@ final class DeletedNamespaces implements ResourceEventHandler<Namespace> {
         Flux.fromArray(JobKeys.ofNamespace(name))
                 .concatWithValues(JobKeys.failedOf(name))
                 .concatMap(store::deleteAll)
-                .thenMany(Flux.fromIterable(Documents.PREFIXES))
+                .thenMany(Flux.fromIterable(SchedulerDocuments.PREFIXES))
                 .concatMap(prefix -> store.documents().delete(KeyRange.of(prefix + JobKeys.ofNamespace(name)[0])))
-                .then(Mono.defer(() -> Documents.pausesChanged(store.documents())))
+                .then(Mono.defer(() -> SchedulerDocuments.pausesChanged(store.documents())))
                 .subscribe(
                         none -> {},
                         error -> LOG.error("The jobs of namespace {} remain: {}", name, error.getMessage()));

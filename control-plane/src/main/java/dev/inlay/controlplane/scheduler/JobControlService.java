@@ -3,8 +3,8 @@ package dev.inlay.controlplane.scheduler;
 import dev.inlay.job.internal.control.ApplicationStore;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.remote.internal.ControlMethods;
 import dev.inlay.scheduler.JobKey;
@@ -46,8 +46,8 @@ record JobControlService(
         };
         ApplicationStore own = new ApplicationStore(
                 store, target, keyOf, triggers.reloadPauses(), () -> triggers.wakeAt(time.now()), time);
-        return call.execute(own, Documents.decode(call.name(), request.body(), call.requestType()))
-                .map(reply -> new ControlMethods.Reply(Documents.encode(reply)))
+        return call.execute(own, SchedulerDocuments.decode(call.name(), request.body(), call.requestType()))
+                .map(reply -> new ControlMethods.Reply(SchedulerDocuments.encode(reply)))
                 .defaultIfEmpty(new ControlMethods.Reply(null));
     }
 }

@@ -12,9 +12,9 @@ import dev.inlay.controlplane.scheduler.store.JdbcJobStore;
 import dev.inlay.controlplane.scheduler.store.TestDatabase;
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.Replica;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -145,16 +145,16 @@ class StoredSchedulerTests {
                             data(context, "[7,{\"subject\":\"Welcome\",\"copies\":2}]"));
 
             DocumentStore documents = store.documents();
-            assertThat(await(documents.get(Documents.PAUSED + shop + "Mailer.send")))
+            assertThat(await(documents.get(SchedulerDocuments.PAUSED + shop + "Mailer.send")))
                     .isEqualTo("2026-11-02T08:00:01.250Z");
-            assertThat(await(documents.get(Documents.PAUSES_VERSION)))
+            assertThat(await(documents.get(SchedulerDocuments.PAUSES_VERSION)))
                     .isEqualTo("856506d9-80af-41fb-9257-a107cb98697f");
-            String rate = Documents.RATE + shop + "Mailer.send";
+            String rate = SchedulerDocuments.RATE + shop + "Mailer.send";
             assertThat(await(documents.get(rate)))
                     .isEqualTo("{\"last\":\"2026-11-02T08:00:00Z\",\"reservedFor\":null}");
             documents.expire(Instant.parse("2026-11-02T09:10:01Z")).block(LIMIT);
             assertThat(documents.get(rate).block(LIMIT)).isNull();
-            assertThat(await(documents.get(Documents.RUNS + shop + "Mailer.send/failed/ffffffffffffffff")))
+            assertThat(await(documents.get(SchedulerDocuments.RUNS + shop + "Mailer.send/failed/ffffffffffffffff")))
                     .contains("8b6fdc8cb97f4687", "rendering", "connection refused");
         }
     }

@@ -7,7 +7,7 @@ import dev.inlay.actor.RawActorClient;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
-import dev.inlay.internal.call.Ticket;
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -129,7 +129,7 @@ final class DefaultActorClient implements ActorClient {
 
     static <T> @Nullable T await(ActorKey actor, Mono<T> call) {
         return BlockingCalls.await(
-                Ticket.awaitingActor(call), "a call of the actor " + actor, "methods that return a Mono");
+                AdmittedCall.awaitingActor(call), "a call of the actor " + actor, "methods that return a Mono");
     }
 
     private final class Blocking implements BlockingActorClient {

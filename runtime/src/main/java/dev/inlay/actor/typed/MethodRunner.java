@@ -1,7 +1,7 @@
 package dev.inlay.actor.typed;
 
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.BackgroundMethod;
-import dev.inlay.internal.call.Ticket;
 import dev.inlay.internal.kotlin.Coroutines;
 import dev.inlay.time.internal.ApplicationCode;
 import dev.inlay.time.internal.DetachedScheduler;
@@ -63,7 +63,7 @@ record MethodRunner(
             }
         };
         BackgroundMethod reminder = reminders.apply(method);
-        return reminder == null || Ticket.of(context) == null
+        return reminder == null || AdmittedCall.of(context) == null
                 ? InterruptibleCall.on(scheduler, call)
                 : reminder.onThread(scheduler, () -> actor, call);
     }

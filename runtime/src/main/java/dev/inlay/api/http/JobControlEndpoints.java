@@ -166,7 +166,8 @@ final class JobControlEndpoints implements HttpBlock {
             json.writeArrayFieldStart("log");
             for (JobRun.LogLine line : run.log()) {
                 json.writeStartObject();
-                json.writeStringField("time", line.time().toString()); json.writeStringField("level", line.level().name());
+                json.writeStringField("time", line.time().toString());
+                json.writeStringField("level", line.level().name());
                 json.writeStringField("message", line.message());
                 json.writeEndObject();
             }

@@ -24,7 +24,7 @@ public final class BackgroundMethod {
     private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final WorkAdmission admission;
-    private final WorkAdmission.Lane lane;
+    private final WorkAdmission.MethodCalls methodCalls;
     private final MethodAdvice advice;
     private final StoredContext context;
     private final CrashGuard crashes;
@@ -39,7 +39,7 @@ public final class BackgroundMethod {
             StoredContext context,
             CrashGuard crashes) {
         this.admission = admission;
-        this.lane = new WorkAdmission.Lane(limits);
+        this.methodCalls = new WorkAdmission.MethodCalls(limits);
         this.advice = advice;
         this.context = context;
         this.crashes = crashes;
@@ -48,12 +48,14 @@ public final class BackgroundMethod {
 
     /** See {@link MethodInvoker#capacity}. */
     public int capacity() {
-        int places = lane.limits.concurrency() == Integer.MAX_VALUE ? MethodLimits.ORIGINAL : lane.limits.concurrency();
-        WorkerLimit workers = lane.limits.workers();
+        int places = methodCalls.limits.concurrency() == Integer.MAX_VALUE
+                ? MethodLimits.ORIGINAL
+                : methodCalls.limits.concurrency();
+        WorkerLimit workers = methodCalls.limits.workers();
         if (workers != null) {
             places = Math.min(places, workers.limit);
         }
-        ConnectionShare share = lane.connections;
+        ConnectionShare share = methodCalls.connections;
         return share == null ? places : Math.min(places, Math.max(share.limit, share.poolSize));
     }
 
@@ -69,14 +71,14 @@ public final class BackgroundMethod {
     /** See {@link MethodInvoker#admit}. */
     public <T> Mono<T> admit(int priority, Mono<T> work) {
         return Mono.using(
-                () -> new Ticket(admission, lane, priority),
-                ticket -> {
-                    Mono<T> admitted = work.contextWrite(
-                            outer -> CallerContext.withScope(outer.put(Ticket.class, ticket), ticket::bind));
-                    Mono<Void> granted = admission.request(ticket, lane.connections);
+                () -> new AdmittedCall(admission, methodCalls, priority),
+                admittedCall -> {
+                    Mono<T> admitted = work.contextWrite(outer ->
+                            CallerContext.withScope(outer.put(AdmittedCall.class, admittedCall), admittedCall::bind));
+                    Mono<Void> granted = admission.request(admittedCall, methodCalls.connections);
                     return granted == null ? admitted : granted.then(admitted);
                 },
-                ticket -> admission.release(ticket, true));
+                admittedCall -> admission.release(admittedCall, true));
     }
 
     /** Gives a call the values that were stored with its work. */
@@ -86,14 +88,14 @@ public final class BackgroundMethod {
 
     /** For work that may have begun before. Fails with {@link CrashLoopException} if it has ended several processes. */
     public <T> Mono<T> repeat(String id, Mono<T> call) {
-        String name = lane.limits.name();
+        String name = methodCalls.limits.name();
         return Mono.defer(
                 () -> takeAllowance() ? crashes.run(name, id, call) : crashes.runIfCrashing(name, () -> id, call));
     }
 
     /** For work that has not begun before, but whose earlier due times may have crashed. */
     public <T> Mono<T> begin(Supplier<String> id, Mono<T> call) {
-        return crashes.runIfCrashing(lane.limits.name(), id, call);
+        return crashes.runIfCrashing(methodCalls.limits.name(), id, call);
     }
 
     /** All of a backlog may be repetitions, and counting each would multiply its cost. What a crash has interrupted is at its head. */
@@ -117,7 +119,7 @@ public final class BackgroundMethod {
         return Mono.delay(STOP_TIMEOUT, admission.time().uncontrolled().scheduler())
                 .doOnNext(late -> LOG.error(
                         "{} was interrupted {} s ago by its timeout or a cancellation, but has not returned. Its job waits until it does (cure: give the call that blocks a timeout of its own). It is at {}",
-                        lane.limits.name(),
+                        methodCalls.limits.name(),
                         STOP_TIMEOUT.toSeconds(),
                         Stream.of(interrupted.getStackTrace())
                                 .limit(SHOWN_FRAMES)
@@ -131,15 +133,15 @@ public final class BackgroundMethod {
             return InterruptibleCall.on(threads, code);
         }
         return Mono.deferContextual(subscriber -> {
-                    Ticket ticket = subscriber.get(Ticket.class);
+                    AdmittedCall admittedCall = subscriber.get(AdmittedCall.class);
                     Scheduler executor = advice.executor(bean.get());
-                    ticket.setPaused(true);
+                    admittedCall.setPaused(true);
                     return ExecutorCall.on(
                             executor == null ? Schedulers.immediate() : executor,
                             threads,
                             admission.time().uncontrolled(),
                             () -> {
-                                ticket.setPaused(false);
+                                admittedCall.setPaused(false);
                                 return code.call();
                             });
                 })

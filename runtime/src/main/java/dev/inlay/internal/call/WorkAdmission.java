@@ -37,7 +37,7 @@ public final class WorkAdmission {
     private final TimeSource time;
 
     /** Those with requests; the one that was served last is at the end. */
-    private final Set<Lane> backlog = new LinkedHashSet<>();
+    private final Set<MethodCalls> backlog = new LinkedHashSet<>();
 
     private int threads;
     private long sequence;
@@ -47,7 +47,7 @@ public final class WorkAdmission {
     }
 
     /** The calls of one method. */
-    static final class Lane {
+    static final class MethodCalls {
 
         final MethodLimits limits;
         final @Nullable ConnectionShare connections;
@@ -55,7 +55,7 @@ public final class WorkAdmission {
         /** Calls that have begun come first, so no further one takes a thread while they wait for a connection. */
         private final NavigableSet<Request> requests =
                 new TreeSet<>(Comparator.comparing((Request each) -> !each.hasBegun())
-                        .thenComparingLong(each -> -(long) each.ticket().priority)
+                        .thenComparingLong(each -> -(long) each.call().priority)
                         .thenComparingLong(Request::number));
 
         private int running;
@@ -63,7 +63,7 @@ public final class WorkAdmission {
         private int held;
         private boolean hasWarned;
 
-        Lane(MethodLimits limits) {
+        MethodCalls(MethodLimits limits) {
             ConnectionShare declared = limits.connections();
             this.limits = limits;
             this.connections = declared != null && declared.appliesTo(limits) ? declared : null;
@@ -71,7 +71,7 @@ public final class WorkAdmission {
     }
 
     record Request(
-            Ticket ticket,
+            AdmittedCall call,
             boolean hasBegun,
             @Nullable ConnectionShare connections,
             long number,
@@ -79,7 +79,9 @@ public final class WorkAdmission {
 
         /** How much its method already has of what the methods compete for: workers, or else connections. */
         int share() {
-            return hasBegun || ticket.lane.limits.workers() == null ? ticket.lane.held : ticket.lane.running;
+            return hasBegun || call.methodCalls.limits.workers() == null
+                    ? call.methodCalls.held
+                    : call.methodCalls.running;
         }
     }
 
@@ -88,101 +90,103 @@ public final class WorkAdmission {
     }
 
     /** Takes a place unless the call has one, and the connection. Null if it need not wait for them. */
-    synchronized @Nullable Mono<Void> request(Ticket ticket, @Nullable ConnectionShare connections) {
-        Lane lane = ticket.lane;
-        if (lane.requests.isEmpty()
-                || (ticket.hasPlace && !lane.requests.first().hasBegun())) {
-            if (fits(ticket, connections)) {
-                take(ticket, connections);
+    synchronized @Nullable Mono<Void> request(AdmittedCall call, @Nullable ConnectionShare connections) {
+        MethodCalls methodCalls = call.methodCalls;
+        if (methodCalls.requests.isEmpty()
+                || (call.hasPlace && !methodCalls.requests.first().hasBegun())) {
+            if (fits(call, connections)) {
+                take(call, connections);
                 return null;
             }
         }
-        Request request = new Request(ticket, ticket.hasPlace, connections, sequence++, Sinks.empty());
-        ticket.request = request;
-        lane.requests.add(request);
-        backlog.add(lane);
-        if (connections != null && !lane.limits.isFirm()) {
+        Request request = new Request(call, call.hasPlace, connections, sequence++, Sinks.empty());
+        call.request = request;
+        methodCalls.requests.add(request);
+        backlog.add(methodCalls);
+        if (connections != null && !methodCalls.limits.isFirm()) {
             watch(connections);
         }
         return Handoff.fromCaller(request.granted().asMono(), time.detachedScheduler());
     }
 
-    private boolean fits(Ticket ticket, @Nullable ConnectionShare connections) {
-        Lane lane = ticket.lane;
-        return (ticket.hasPlace || hasPlace(lane))
-                && (connections == null || connections.hasRoom(lane.limits, lane.held));
+    private boolean fits(AdmittedCall call, @Nullable ConnectionShare connections) {
+        MethodCalls methodCalls = call.methodCalls;
+        return (call.hasPlace || hasPlace(methodCalls))
+                && (connections == null || connections.hasRoom(methodCalls.limits, methodCalls.held));
     }
 
-    private boolean hasPlace(Lane lane) {
-        WorkerLimit workers = lane.limits.workers();
+    private boolean hasPlace(MethodCalls methodCalls) {
+        WorkerLimit workers = methodCalls.limits.workers();
         if (workers != null && workers.running >= workers.limit) {
             return false;
         }
 
         // If all calls wait for workflows, those may need a further call of this method.
-        return (lane.running < lane.limits.concurrency() || lane.awaiting == lane.running)
-                && (!lane.limits.takesThread() || threads < SHARED_THREADS || lane.running < GUARANTEED_THREADS);
+        return (methodCalls.running < methodCalls.limits.concurrency() || methodCalls.awaiting == methodCalls.running)
+                && (!methodCalls.limits.takesThread()
+                        || threads < SHARED_THREADS
+                        || methodCalls.running < GUARANTEED_THREADS);
     }
 
-    private void take(Ticket ticket, @Nullable ConnectionShare connections) {
-        count(ticket, -1);
-        ticket.hasPlace = true;
-        ticket.connection = connections;
-        count(ticket, 1);
-        Lane lane = ticket.lane;
-        if (lane.running > MethodLimits.RECOMMENDED
-                && lane.limits.takesThread()
-                && !lane.limits.isFirm()
-                && !lane.hasWarned) {
-            lane.hasWarned = true;
+    private void take(AdmittedCall call, @Nullable ConnectionShare connections) {
+        count(call, -1);
+        call.hasPlace = true;
+        call.connection = connections;
+        count(call, 1);
+        MethodCalls methodCalls = call.methodCalls;
+        if (methodCalls.running > MethodLimits.RECOMMENDED
+                && methodCalls.limits.takesThread()
+                && !methodCalls.limits.isFirm()
+                && !methodCalls.hasWarned) {
+            methodCalls.hasWarned = true;
             time.detachedScheduler()
                     .schedule(() -> LOG.warn(
                             "More than {} calls of {} run at a time, and may take the memory and the connections that requests need"
                                     + " (cure: set inlay.defaults=2 or inlay.background.concurrency)",
                             MethodLimits.RECOMMENDED,
-                            lane.limits.name()));
+                            methodCalls.limits.name()));
         }
     }
 
     /** Adds what a call has to the totals, or subtracts it. */
-    private void count(Ticket ticket, int sign) {
-        Lane lane = ticket.lane;
-        if (ticket.hasPlace) {
-            lane.running += sign;
-            lane.awaiting += ticket.awaitedWorkflows > 0 ? sign : 0;
-            threads += lane.limits.takesThread() ? sign : 0;
-            WorkerLimit workers = lane.limits.workers();
+    private void count(AdmittedCall call, int sign) {
+        MethodCalls methodCalls = call.methodCalls;
+        if (call.hasPlace) {
+            methodCalls.running += sign;
+            methodCalls.awaiting += call.awaitedWorkflows > 0 ? sign : 0;
+            threads += methodCalls.limits.takesThread() ? sign : 0;
+            WorkerLimit workers = methodCalls.limits.workers();
             if (workers != null) {
                 workers.running += sign;
             }
         }
-        ConnectionShare share = ticket.connection;
+        ConnectionShare share = call.connection;
         if (share != null) {
-            lane.held += sign;
+            methodCalls.held += sign;
             share.held += sign;
-            share.awaiting += ticket.awaitedWorkflows + ticket.awaitedActors > 0 ? sign : 0;
+            share.awaiting += call.awaitedWorkflows + call.awaitedActors > 0 ? sign : 0;
         }
     }
 
     /** Gives up the connection of a call and its request, and its place too if it has ended. */
-    void release(Ticket ticket, boolean hasEnded) {
+    void release(AdmittedCall call, boolean hasEnded) {
         Request withdrawn;
         List<Request> granted;
         synchronized (this) {
-            count(ticket, -1);
-            withdrawn = ticket.request;
+            count(call, -1);
+            withdrawn = call.request;
             if (withdrawn != null) {
                 remove(withdrawn);
             }
-            ConnectionShare share = ticket.connection;
+            ConnectionShare share = call.connection;
             if (share != null) {
                 share.releases++;
                 share.isStalled = false;
             }
-            ticket.connection = null;
-            ticket.transaction = null;
-            ticket.hasPlace &= !hasEnded;
-            count(ticket, 1);
+            call.connection = null;
+            call.transaction = null;
+            call.hasPlace &= !hasEnded;
+            count(call, 1);
             granted = grant();
         }
         if (withdrawn != null && withdrawn.hasBegun()) {
@@ -193,24 +197,24 @@ public final class WorkAdmission {
     }
 
     /** Changes the number of workflows and actors that a call waits for. */
-    void addAwaited(Ticket ticket, int workflows, int actors) {
+    void addAwaited(AdmittedCall call, int workflows, int actors) {
         List<Request> granted;
         synchronized (this) {
-            count(ticket, -1);
-            ticket.awaitedWorkflows += workflows;
-            ticket.awaitedActors += actors;
-            count(ticket, 1);
+            count(call, -1);
+            call.awaitedWorkflows += workflows;
+            call.awaitedActors += actors;
+            count(call, 1);
             granted = grant();
         }
         signal(granted);
     }
 
     private void remove(Request request) {
-        Lane lane = request.ticket().lane;
-        request.ticket().request = null;
-        lane.requests.remove(request);
-        if (lane.requests.isEmpty()) {
-            backlog.remove(lane);
+        MethodCalls methodCalls = request.call().methodCalls;
+        request.call().request = null;
+        methodCalls.requests.remove(request);
+        if (methodCalls.requests.isEmpty()) {
+            backlog.remove(methodCalls);
         }
     }
 
@@ -221,10 +225,10 @@ public final class WorkAdmission {
         List<Request> granted = new ArrayList<>();
         for (Request next = next(); next != null; next = next()) {
             remove(next);
-            if (backlog.remove(next.ticket().lane)) {
-                backlog.add(next.ticket().lane);
+            if (backlog.remove(next.call().methodCalls)) {
+                backlog.add(next.call().methodCalls);
             }
-            take(next.ticket(), next.connections());
+            take(next.call(), next.connections());
             granted.add(next);
         }
         return granted;
@@ -237,9 +241,9 @@ public final class WorkAdmission {
     /** Methods without a share take turns. Among the others, priority decides, and then the smaller share. */
     private @Nullable Request next() {
         Request best = null;
-        for (Lane lane : backlog) {
-            Request first = lane.requests.first();
-            if (fits(first.ticket(), first.connections())) {
+        for (MethodCalls methodCalls : backlog) {
+            Request first = methodCalls.requests.first();
+            if (fits(first.call(), first.connections())) {
                 if (first.share() == 0) {
                     return first;
                 } else if (best == null || precedes(first, best)) {
@@ -251,7 +255,7 @@ public final class WorkAdmission {
     }
 
     private static boolean precedes(Request one, Request other) {
-        int byPriority = Integer.compare(one.ticket().priority, other.ticket().priority);
+        int byPriority = Integer.compare(one.call().priority, other.call().priority);
         return byPriority == 0 ? one.share() < other.share() : byPriority > 0;
     }
 
@@ -272,7 +276,8 @@ public final class WorkAdmission {
         synchronized (this) {
             share.isWatched = false;
             if (backlog.stream()
-                    .noneMatch(lane -> share.equals(lane.requests.first().connections()))) {
+                    .noneMatch(methodCalls ->
+                            share.equals(methodCalls.requests.first().connections()))) {
                 return;
             }
             share.isStalled = share.releases == earlierReleases;
@@ -286,7 +291,7 @@ public final class WorkAdmission {
                     "No transaction of background work has ended for {} seconds. In case they wait for each other, {} now also gets the"
                             + " connections that were left to requests (cure: set inlay.defaults=2 or inlay.background.connections)",
                     STALL.toSeconds(),
-                    granted.get(0).ticket().lane.limits.name());
+                    granted.get(0).call().methodCalls.limits.name());
         }
         signal(granted);
     }

@@ -3,8 +3,8 @@ package dev.inlay.job.local;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.text.Sha256;
 import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
@@ -45,8 +45,8 @@ final class LocalDocuments implements DocumentStore {
         this.storage = storage;
         this.maxBytes = maxBytes;
         this.time = time;
-        this.loaded = storage.load(
-                        (key, json) -> Documents.decode(key, new String(json, StandardCharsets.UTF_8), Stored.class))
+        this.loaded = storage.load((key, json) ->
+                        SchedulerDocuments.decode(key, new String(json, StandardCharsets.UTF_8), Stored.class))
                 .doOnNext(this::put)
                 .then(Mono.just(true))
                 .cacheInvalidateIf(done -> false);
@@ -113,7 +113,7 @@ final class LocalDocuments implements DocumentStore {
             deletions.add(removeExpired(now));
         }
         if (bytes > maxBytes) {
-            Iterator<Stored> oldestFirst = within(KeyRange.of(Documents.RUNS))
+            Iterator<Stored> oldestFirst = within(KeyRange.of(SchedulerDocuments.RUNS))
                     .sorted(Comparator.comparing(Stored::expiry))
                     .toList()
                     .iterator();

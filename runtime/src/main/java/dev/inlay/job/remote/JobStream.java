@@ -2,7 +2,7 @@ package dev.inlay.job.remote;
 
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
-import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.SchedulerGrpc;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
@@ -92,7 +92,7 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     public void onNext(WatchJobsResponse message) {
         // Only the job stays in memory during the delivery, not its message.
         DueJob job = SchedulerMessages.dueJob(message);
-        Attempt attempt = ExtraFields.attemptOf(message);
+        TriggerAttempt attempt = ExtraFields.attemptOf(message);
         Delivery delivery = new Delivery(
                 message.getId(), job.key(), message.getSerializedSize(), ExtraFields.isLastAttempt(message));
         synchronized (this) {
@@ -107,7 +107,7 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
             requestIfRoom();
         }
         handlers.trigger(job)
-                .contextWrite(context -> attempt == null ? context : context.put(Attempt.class, attempt))
+                .contextWrite(context -> attempt == null ? context : context.put(TriggerAttempt.class, attempt))
                 .subscribe(
                         accepted -> ended(delivery, accepted ? Outcome.SUCCEEDED : null),
                         error -> failed(delivery, Outcome.of(error)));

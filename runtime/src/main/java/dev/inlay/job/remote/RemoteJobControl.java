@@ -3,7 +3,7 @@ package dev.inlay.job.remote;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.JobControl;
-import dev.inlay.job.internal.store.Documents;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.remote.internal.ControlMethods;
 import dev.inlay.scheduler.JobSchedulerException;
 import io.grpc.MethodDescriptor;
@@ -26,9 +26,10 @@ record RemoteJobControl(
         return scheduler
                 .apply(
                         ControlMethods.of(operation),
-                        new ControlMethods.Request(app.namespaceOrDefault(), app.appId(), Documents.encode(request)))
+                        new ControlMethods.Request(
+                                app.namespaceOrDefault(), app.appId(), SchedulerDocuments.encode(request)))
                 .flatMap(reply -> Mono.justOrEmpty(reply.body()))
-                .map(body -> Documents.decode(operation.name(), body, operation.replyType()))
+                .map(body -> SchedulerDocuments.decode(operation.name(), body, operation.replyType()))
                 .onErrorMap(
                         error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED,
                         error -> new JobSchedulerException(

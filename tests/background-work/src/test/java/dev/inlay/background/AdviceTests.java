@@ -112,7 +112,8 @@ class AdviceTests extends BackgroundContract {
         Method method = Unreachable.class.getDeclaredMethod(name);
 
         BackgroundMethods.of(released).check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new);
-        assertThatThrownBy(() -> BackgroundMethods.of(latest).check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new))
+        assertThatThrownBy(() -> BackgroundMethods.of(latest)
+                        .check(proxy, method, BackgroundMethods.Kind.JOB, IllegalStateException::new))
                 .hasMessageContaining(problem);
     }
 

@@ -90,7 +90,9 @@ record CrashRemains(BlockContext app) {
     }
 
     private void count(String kind, String work, byte[] value) {
-        SideStore.unobserved(app, kind, CrashGuard.MEMORY).write(uuid(work), value).block(LIMIT);
+        SideStore.unobserved(app, kind, CrashGuard.MEMORY)
+                .write(uuid(work), value)
+                .block(LIMIT);
     }
 
     private StateValue read(String key) {

@@ -98,19 +98,19 @@ public abstract class StoredClusterTasksKit {
                         .block(LIMIT))
                 .isEqualTo(new StartRate.Grant(0, Duration.ofMinutes(40)));
         assertThat(jobs.failedRuns(SEND, 10))
-                .containsExactly(
-                        new JobRun(
-                                failure().run(),
-                                SEND,
-                                "Mailer.send",
-                                JobRun.State.FAILED,
-                                1,
-                                CREATED.minusMillis(500),
-                                CREATED,
-                                Duration.ZERO,
-                                failure().instance(),
-                                new JobRun.Progress(3, 10, "rendering"),
-                                "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused", List.of()));
+                .containsExactly(new JobRun(
+                        failure().run(),
+                        SEND,
+                        "Mailer.send",
+                        JobRun.State.FAILED,
+                        1,
+                        CREATED.minusMillis(500),
+                        CREATED,
+                        Duration.ZERO,
+                        failure().instance(),
+                        new JobRun.Progress(3, 10, "rendering"),
+                        "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused",
+                        List.of()));
         assertThat(jobs.runs("Mailer.print", 10))
                 .extracting(JobRun::job, JobRun::state, JobRun::started)
                 .containsExactlyInAnyOrder(

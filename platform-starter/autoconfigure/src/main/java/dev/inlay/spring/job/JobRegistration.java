@@ -164,8 +164,9 @@ final class JobRegistration {
         JobPolicy policy =
                 DeclaredPolicy.of(method.annotation(), isScheduled ? 1 : JobPolicy.DEFAULT_ATTEMPTS, expressions);
         TaskArguments arguments = TaskArguments.of(method, checkedJson.get());
-        ScheduledMethod scheduled =
-                isScheduled ? ScheduledMethod.of(name, method, beans, expressions, client, time, selection.has(name)) : ScheduledMethod.NONE;
+        ScheduledMethod scheduled = isScheduled
+                ? ScheduledMethod.of(name, method, beans, expressions, client, time, selection.has(name))
+                : ScheduledMethod.NONE;
         scheduled.jobs().stream().skip(1).forEach(job -> reserve(job, method));
         scheduled.schedules().forEach((job, options) -> declare(job, options, policy));
         JobDefinition definition = new JobDefinition(

@@ -56,7 +56,8 @@ record ScheduledMethod(
             ListableBeanFactory beans,
             StringValueResolver texts,
             JobClient client,
-            TimeSource time, boolean isSelected) {
+            TimeSource time,
+            boolean isSelected) {
         if (!method.method().parameters().isEmpty()) {
             throw method.invalid("has @Scheduled and parameters (expected: no parameters)");
         }
@@ -66,13 +67,15 @@ record ScheduledMethod(
                 .toList();
         DurableScheduling scheduling = scheduling(method, beans);
         if (scheduling == null) {
-            if (isSelected) { LOG.warn(
-                    "This instance does not run the @Scheduled method '{}', because scheduling is not enabled (cure: @EnableScheduling, unless that is intended)",
-                    name); }
+            if (isSelected) {
+                LOG.warn(
+                        "This instance does not run the @Scheduled method '{}', because scheduling is not enabled (cure: @EnableScheduling, unless that is intended)",
+                        name);
+            }
             return new ScheduledMethod(jobs, Map.of(), null);
         }
         scheduling.register(method.method().method());
-Map<String, JobOptions> schedules = new HashMap<>();
+        Map<String, JobOptions> schedules = new HashMap<>();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < jobs.size(); i++) {
             ListedSchedule listed = new ListedSchedule(

@@ -1,7 +1,7 @@
 package dev.inlay.spring.job;
 
-import dev.inlay.spring.internal.call.ProxyCheck;
 import dev.inlay.job.TaskCall;
+import dev.inlay.spring.internal.call.ProxyCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;

@@ -16,7 +16,7 @@ record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc, boolean isRout
         this(
                 database,
                 new JdbcTemplate(database.dataSource()),
-                managers.stream().anyMatch(manager -> Pools.mayRoute(manager, database.dataSource())));
+                managers.stream().anyMatch(manager -> ConnectionPools.mayRoute(manager, database.dataSource())));
     }
 
     @Override

@@ -50,7 +50,7 @@ final class RoutedActivity implements ExactlyOnce {
             UnaryOperator<Mono<String>> plain) {
         this.name = name;
         this.source = source;
-        this.isLazy = Pools.isLazy(source);
+        this.isLazy = ConnectionPools.isLazy(source);
         this.table = table;
         this.ofMethod = ofMethod;
         this.plain = plain;

@@ -1,7 +1,7 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.ConnectionShare;
-import dev.inlay.internal.call.Ticket;
 import dev.inlay.spring.internal.call.ConnectionShares;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -77,16 +77,17 @@ final class TransactionAdmission implements ConnectionShares {
     private @Nullable ConnectionShare shareOf(TransactionManager manager) {
         Object pool = manager instanceof JtaTransactionManager
                 ? beans.getBeanProvider(DataSource.class).getIfUnique()
-                : Pools.property(
+                : ConnectionPools.property(
                         unwrap(manager),
                         manager instanceof ReactiveTransactionManager ? "connectionFactory" : "dataSource");
         return pool == null || (limit != null && limit == 0) ? null : shares.computeIfAbsent(pool, this::newShare);
     }
 
     private ConnectionShare newShare(Object pool) {
-        int size = Pools.sizeOf(pool);
-        int allButOne = Math.max(1, (size == 0 ? Pools.USUAL_SIZE : size) - 1);
-        return new ConnectionShare(limit == null ? allButOne : limit, limit != null || Pools.isLazy(pool) ? 0 : size);
+        int size = ConnectionPools.sizeOf(pool);
+        int allButOne = Math.max(1, (size == 0 ? ConnectionPools.USUAL_SIZE : size) - 1);
+        return new ConnectionShare(
+                limit == null ? allButOne : limit, limit != null || ConnectionPools.isLazy(pool) ? 0 : size);
     }
 
     /** Sees the transactions that begin anywhere below a method. */
@@ -94,9 +95,9 @@ final class TransactionAdmission implements ConnectionShares {
 
         @Override
         public void beforeBegin(TransactionExecution transaction) {
-            Ticket ticket = Ticket.current();
-            if (ticket != null) {
-                ticket.beforeTransaction(share, transaction);
+            AdmittedCall admittedCall = AdmittedCall.current();
+            if (admittedCall != null) {
+                admittedCall.beforeTransaction(share, transaction);
             }
         }
 
@@ -109,9 +110,9 @@ final class TransactionAdmission implements ConnectionShares {
 
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            Ticket ticket = Ticket.current();
-            if (ticket != null) {
-                ticket.beforeCommit(transaction);
+            AdmittedCall admittedCall = AdmittedCall.current();
+            if (admittedCall != null) {
+                admittedCall.beforeCommit(transaction);
             }
         }
 
@@ -126,9 +127,9 @@ final class TransactionAdmission implements ConnectionShares {
         }
 
         private static void ended(TransactionExecution transaction) {
-            Ticket ticket = Ticket.current();
-            if (ticket != null) {
-                ticket.afterTransaction(transaction);
+            AdmittedCall admittedCall = AdmittedCall.current();
+            if (admittedCall != null) {
+                admittedCall.afterTransaction(transaction);
             }
         }
     }

@@ -119,7 +119,7 @@ final class TransactionalActivities implements ActivityTransactions {
                     Function<@Nullable Duration, UnaryOperator<Mono<String>>> ofMethod =
                             timeout -> blocking(new TransactionTemplate(manager, withTimeout(definition, timeout)));
                     UnaryOperator<Mono<String>> plain = blocking(new TransactionTemplate(manager));
-                    return !isGlobal && Pools.mayRoute(manager, database.dataSource())
+                    return !isGlobal && ConnectionPools.mayRoute(manager, database.dataSource())
                             ? new RoutedActivity(
                                     String.valueOf(definition.getName()), database.dataSource(), table, ofMethod, plain)
                             : new Once(table, true, ofMethod, plain);

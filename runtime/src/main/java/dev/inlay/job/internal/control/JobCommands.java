@@ -1,13 +1,13 @@
 package dev.inlay.job.internal.control;
 
-import dev.inlay.job.internal.trigger.Attempt;
-import java.util.List;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -34,7 +34,8 @@ final class JobCommands {
     }
 
     /** Returns false if there was nothing to cancel. */
-    static Mono<Boolean> cancel(ApplicationStore store, CancelRequest request) { String name = request.job();
+    static Mono<Boolean> cancel(ApplicationStore store, CancelRequest request) {
+        String name = request.job();
         // A run goes on when its job is deleted or replaced, so it may be known from its instance only.
         Flux<Boolean> running =
                 RunningJobs.triggersOf(store, name).concatMap(id -> RunningJobs.stop(store, id, STOP_OF_RUN));
@@ -54,14 +55,33 @@ final class JobCommands {
         // A due job may be claimed between the read and the deletion.
         boolean mayRun = job.place() != QueuedJob.Place.SCHEDULED
                 || job.at().isBefore(store.time().now().plusSeconds(1));
-        return store.jobs().delete(trigger.key()).then(mayRun ? stop : Mono.just(true)).delayUntil(done -> addToHistory(store, job, request)); }
+        return store.jobs()
+                .delete(trigger.key())
+                .then(mayRun ? stop : Mono.just(true))
+                .delayUntil(done -> addToHistory(store, job, request));
+    }
 
-/** The cancellation of a claimed job is reported by its instance. */
-private static Mono<Void> addToHistory(ApplicationStore store, QueuedJob job, CancelRequest request) {
-if (job.place() == QueuedJob.Place.CLAIMED || request.limits().maxBytes() == 0) { return Mono.empty(); }
-Attempt attempt = job.trigger().attempt();
-JobRun run = new JobRun(attempt.triggerId(), request.job(), request.method(), JobRun.State.CANCELLED, attempt.number(), attempt.due(), store.time().now(), Duration.ZERO, "", null, null, List.of());
-return RunHistory.append(store, List.of(run), request.limits()); }
+    /** The cancellation of a claimed job is reported by its instance. */
+    private static Mono<Void> addToHistory(ApplicationStore store, QueuedJob job, CancelRequest request) {
+        if (job.place() == QueuedJob.Place.CLAIMED || request.limits().maxBytes() == 0) {
+            return Mono.empty();
+        }
+        TriggerAttempt attempt = job.trigger().attempt();
+        JobRun run = new JobRun(
+                attempt.triggerId(),
+                request.job(),
+                request.method(),
+                JobRun.State.CANCELLED,
+                attempt.number(),
+                attempt.due(),
+                store.time().now(),
+                Duration.ZERO,
+                "",
+                null,
+                null,
+                List.of());
+        return RunHistory.append(store, List.of(run), request.limits());
+    }
 
     /** Whether a trigger that has waited in its instance is still wanted. */
     static Mono<Boolean> mayStart(ApplicationStore store, TriggerRef trigger) {

@@ -1,9 +1,9 @@
 package dev.inlay.job.internal.control;
 
 import dev.inlay.internal.schedule.TriggerRule;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.time.Instant;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,7 +18,7 @@ final class PausedNames {
 
     /** Returns false if the name was paused already. */
     static Mono<Boolean> pause(ApplicationStore store, String name) {
-        String key = store.key(Documents.PAUSED, name);
+        String key = store.key(SchedulerDocuments.PAUSED, name);
         return list(store, "")
                 .flatMap(paused -> paused.length < MAX_PAUSED
                         ? store.documents().write(key, "", store.time().now().toString(), TriggerRule.NEVER)
@@ -35,7 +35,7 @@ final class PausedNames {
                         .reschedule(job.trigger(), job.trigger().progress().due()))
                 .doOnNext(done -> store.wake().run());
         return has(store, name).delayUntil(wasPaused -> store.documents()
-                .delete(KeyRange.only(store.key(Documents.PAUSED, name)))
+                .delete(KeyRange.only(store.key(SchedulerDocuments.PAUSED, name)))
                 .then(announce(store))
                 .then(undoDeferral));
     }
@@ -48,21 +48,21 @@ final class PausedNames {
 
     /** Also after a call that changed nothing, which may repeat one that has failed before this step. */
     private static Mono<Void> announce(ApplicationStore store) {
-        return Documents.pausesChanged(store.documents()).then(store.reloadPauses());
+        return SchedulerDocuments.pausesChanged(store.documents()).then(store.reloadPauses());
     }
 
     static Mono<Boolean> has(ApplicationStore store, String... names) {
         return Flux.fromArray(names)
                 .distinct()
-                .concatMap(name -> store.documents().get(store.key(Documents.PAUSED, name)))
+                .concatMap(name -> store.documents().get(store.key(SchedulerDocuments.PAUSED, name)))
                 .count()
                 .map(found -> found > 0);
     }
 
     static Mono<String[]> list(ApplicationStore store, String namePrefix) {
-        int start = store.key(Documents.PAUSED, "").length();
+        int start = store.key(SchedulerDocuments.PAUSED, "").length();
         return store.documents()
-                .read(KeyRange.of(store.key(Documents.PAUSED, namePrefix)), MAX_PAUSED)
+                .read(KeyRange.of(store.key(SchedulerDocuments.PAUSED, namePrefix)), MAX_PAUSED)
                 .map(found -> found.stream()
                         .map(document -> document.key().substring(start))
                         .toArray(String[]::new));

@@ -2,8 +2,8 @@ package dev.inlay.job.internal.control;
 
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class RunHistory {
     }
 
     private static String log(ApplicationStore store, String method, boolean ofFailures) {
-        return store.key(Documents.RUNS, method) + (ofFailures ? "/failed/" : "/other/");
+        return store.key(SchedulerDocuments.RUNS, method) + (ofFailures ? "/failed/" : "/other/");
     }
 
     private static String key(String log, long offset) {
@@ -70,7 +70,7 @@ final class RunHistory {
                 segments.add(lines.toString());
                 lines.setLength(0);
             }
-            lines.append(Documents.encode(run)).append('\n');
+            lines.append(SchedulerDocuments.encode(run)).append('\n');
         }
         segments.add(lines.toString());
         return segments;
@@ -96,14 +96,15 @@ final class RunHistory {
                     .filter(Boolean::booleanValue)
                     .flatMap(trim::thenReturn);
         });
-        return Documents.untilWritten(attempt).then();
+        return SchedulerDocuments.untilWritten(attempt).then();
     }
 
     /** A segment expires with its newest run, so its oldest must not be much older. */
     private static boolean canExtend(DocumentStore.Document segment, HistoryLimits limits, Instant now) {
         String lines = segment.content();
         return lines.length() < Math.min(MIN_SEGMENT, maxSegment(limits))
-                && endOf(Documents.decode(segment.key(), lines.substring(0, lines.indexOf('\n')), JobRun.class))
+                && endOf(SchedulerDocuments.decode(
+                                segment.key(), lines.substring(0, lines.indexOf('\n')), JobRun.class))
                         .isAfter(now.minus(limits.maxAge().dividedBy(8)));
     }
 
@@ -119,7 +120,7 @@ final class RunHistory {
     static Flux<JobRun> read(ApplicationStore store, RunQuery query, boolean ofFailures) {
         String job = query.job();
         // Spares the search for one job from parsing each line.
-        String mark = job == null ? "" : Documents.encode(job);
+        String mark = job == null ? "" : SchedulerDocuments.encode(job);
         Instant oldest = store.time().now().minus(query.maxAge());
         return store.documents()
                 .scan(KeyRange.of(log(store, query.method(), ofFailures)), SEGMENTS_PER_READ)
@@ -131,7 +132,7 @@ final class RunHistory {
                                     .toList());
                             Collections.reverse(lines);
                             return Flux.fromIterable(lines)
-                                    .map(line -> Documents.decode(segment.key(), line, JobRun.class));
+                                    .map(line -> SchedulerDocuments.decode(segment.key(), line, JobRun.class));
                         },
                         0)
                 .filter(run -> query.matches(run) && !endOf(run).isBefore(oldest))

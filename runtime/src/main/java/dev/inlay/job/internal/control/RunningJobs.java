@@ -2,8 +2,8 @@ package dev.inlay.job.internal.control;
 
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.KeyRange;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -52,8 +52,8 @@ final class RunningJobs {
 
     static Flux<Reported> all(ApplicationStore store) {
         return store.documents()
-                .scan(store.all(Documents.RUNNING), INSTANCES_PER_READ)
-                .map(document -> Documents.decode(document.key(), document.content(), Reported.class));
+                .scan(store.all(SchedulerDocuments.RUNNING), INSTANCES_PER_READ)
+                .map(document -> SchedulerDocuments.decode(document.key(), document.content(), Reported.class));
     }
 
     static Flux<Reported> alive(ApplicationStore store) {
@@ -76,7 +76,8 @@ final class RunningJobs {
 
     /** Ordered by expiry, so that reports do not read those that have expired. */
     private static String stopKey(ApplicationStore store, Instant expiry) {
-        return store.key(Documents.CANCELLED, HexFormat.of().toHexDigits(expiry.toEpochMilli() ^ Long.MIN_VALUE) + "/");
+        return store.key(
+                SchedulerDocuments.CANCELLED, HexFormat.of().toHexDigits(expiry.toEpochMilli() ^ Long.MIN_VALUE) + "/");
     }
 
     /** Returns the ids of the triggers that are to be stopped. */
@@ -84,7 +85,7 @@ final class RunningJobs {
         RunReport.Active active = report.active();
         KeyRange stops = new KeyRange(
                 stopKey(store, store.time().now()),
-                store.all(Documents.CANCELLED).to());
+                store.all(SchedulerDocuments.CANCELLED).to());
         // In this order, a run is always in one of the two.
         return RunHistory.append(store, report.ended(), report.limits())
                 .then(active == null ? Mono.empty() : write(store, report.instance(), active, report.limits()))
@@ -97,7 +98,7 @@ final class RunningJobs {
 
     private static Mono<Void> write(
             ApplicationStore store, String instance, RunReport.Active active, HistoryLimits limits) {
-        String key = store.key(Documents.RUNNING, instance);
+        String key = store.key(SchedulerDocuments.RUNNING, instance);
         Instant now = store.time().now();
         return active.equals(RunReport.Active.NONE)
                 ? store.documents().delete(KeyRange.only(key))
@@ -105,7 +106,7 @@ final class RunningJobs {
                         .write(
                                 key,
                                 null,
-                                Documents.encode(new Reported(instance, now, active)),
+                                SchedulerDocuments.encode(new Reported(instance, now, active)),
                                 now.plus(TIMEOUT).plus(limits.maxAge()))
                         .then();
     }

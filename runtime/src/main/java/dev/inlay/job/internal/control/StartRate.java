@@ -1,6 +1,6 @@
 package dev.inlay.job.internal.control;
 
-import dev.inlay.job.internal.store.Documents;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +43,13 @@ public record StartRate(String method, Duration interval, String asker, boolean 
     }
 
     Mono<Grant> take(ApplicationStore store) {
-        String key = store.key(Documents.RATE, method);
-        return Documents.untilWritten(
+        String key = store.key(SchedulerDocuments.RATE, method);
+        return SchedulerDocuments.untilWritten(
                 store.documents().get(key).defaultIfEmpty("").flatMap(stored -> {
                     Instant now = store.time().now();
                     Granted before = stored.isEmpty()
                             ? new Granted(now.minus(spacing()), null)
-                            : Documents.decode(key, stored, Granted.class);
+                            : SchedulerDocuments.decode(key, stored, Granted.class);
                     Grant grant = grant(before, now);
                     Granted after = grant.starts() > 0
                             ? new Granted(now, null)
@@ -60,7 +60,7 @@ public record StartRate(String method, Duration interval, String asker, boolean 
                                     .write(
                                             key,
                                             stored,
-                                            Documents.encode(after),
+                                            SchedulerDocuments.encode(after),
                                             now.plus(spacing()).plus(MAX_SKEW))
                                     .filter(Boolean::booleanValue)
                                     .map(written -> grant);

@@ -21,7 +21,7 @@ final class MethodQueues {
 
     private final Dispatcher dispatcher;
     private final Pauses pauses;
-    private final Permits permits;
+    private final ConcurrencyPermits permits;
     private final TimeSource time;
     private final Consumer<String> claim;
     private final Map<String, MethodQueue> queues = new HashMap<>();
@@ -30,7 +30,8 @@ final class MethodQueues {
     private volatile Map<String, NameTable<String>> routes = Map.of();
 
     /** @param claim asks for a claim for a target, which calls {@link #beginClaim} in its turn */
-    MethodQueues(Dispatcher dispatcher, Pauses pauses, Permits permits, TimeSource time, Consumer<String> claim) {
+    MethodQueues(
+            Dispatcher dispatcher, Pauses pauses, ConcurrencyPermits permits, TimeSource time, Consumer<String> claim) {
         this.dispatcher = dispatcher;
         this.pauses = pauses;
         this.permits = permits;

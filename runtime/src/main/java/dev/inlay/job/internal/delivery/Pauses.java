@@ -4,10 +4,10 @@ import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.internal.store.DocumentStore;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueuedJob;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.time.TimeSource;
@@ -45,14 +45,15 @@ final class Pauses {
     }
 
     boolean hasMethod(String target) {
-        return !keys.isEmpty() && keys.contains(Documents.PAUSED + JobKeys.appOf(target) + JobKeys.methodOf(target));
+        return !keys.isEmpty()
+                && keys.contains(SchedulerDocuments.PAUSED + JobKeys.appOf(target) + JobKeys.methodOf(target));
     }
 
     /** Whether the job itself is paused. The retry of a failed trigger is not that job. */
     boolean hasJob(Trigger trigger) {
         return !keys.isEmpty()
                 && !JobKeys.isFailed(trigger.key())
-                && keys.contains(Documents.PAUSED
+                && keys.contains(SchedulerDocuments.PAUSED
                         + JobKeys.target(trigger.job().getMetadata())
                         + trigger.job().getName());
     }
@@ -65,15 +66,16 @@ final class Pauses {
     Mono<Void> reload() {
         return reads.run(
                 0,
-                Mono.defer(() -> store.documents().get(Documents.PAUSES_VERSION))
+                Mono.defer(() -> store.documents().get(SchedulerDocuments.PAUSES_VERSION))
                         .defaultIfEmpty("")
                         .filter(stored -> !stored.equals(version))
                         .flatMap(this::read));
     }
 
     private Mono<Void> read(String storedVersion) {
-        Flux<DocumentStore.Document> paused =
-                storedVersion.isEmpty() ? Flux.empty() : store.documents().scan(KeyRange.of(Documents.PAUSED), PAGE);
+        Flux<DocumentStore.Document> paused = storedVersion.isEmpty()
+                ? Flux.empty()
+                : store.documents().scan(KeyRange.of(SchedulerDocuments.PAUSED), PAGE);
         return paused.map(DocumentStore.Document::key)
                 .collect(Collectors.toSet())
                 .doOnNext(found -> {

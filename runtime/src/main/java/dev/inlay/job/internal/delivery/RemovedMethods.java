@@ -1,8 +1,8 @@
 package dev.inlay.job.internal.delivery;
 
 import dev.inlay.internal.concurrent.RateLimit;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -64,7 +64,7 @@ final class RemovedMethods {
                 continue;
             }
             nextChecks.put(target, now.plus(RENEWAL_INTERVAL));
-            String key = Documents.SEEN + target;
+            String key = SchedulerDocuments.SEEN + target;
             if (isOffered) {
                 warnWithoutWorker(target);
                 store.documents()

@@ -42,7 +42,7 @@ public final class TriggerLoop {
     private final LostClaims lostClaims;
     private final ClaimAlarm alarm;
     private final Pauses pauses;
-    private final Permits permits;
+    private final ConcurrencyPermits permits;
     private final MethodQueues methods;
     private final RemovedMethods removed;
     private final ParkedClaims parked;
@@ -76,7 +76,7 @@ public final class TriggerLoop {
         this.lostClaims = new LostClaims(time);
         this.alarm = new ClaimAlarm(thread, time, this::claimDue);
         this.pauses = new Pauses(store, this::pausesChanged, time);
-        this.permits = new Permits(store, thread);
+        this.permits = new ConcurrencyPermits(store, thread);
         this.methods = new MethodQueues(dispatcher, pauses, permits, time, this::claimParked);
         this.removed = new RemovedMethods(store, dispatcher, methods, thread, time);
         this.parked = new ParkedClaims(store, dispatcher, lostClaims, alarm, thread, methods, removed, this::dispatch);

@@ -8,9 +8,9 @@ import dev.inlay.job.internal.delivery.Delivery;
 import dev.inlay.job.internal.delivery.Outlet;
 import dev.inlay.job.internal.delivery.Subscription;
 import dev.inlay.job.internal.delivery.TriggerLoop;
-import dev.inlay.job.internal.trigger.Attempt;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.scheduler.JobKey;
@@ -71,7 +71,7 @@ final class EmbeddedOutlet implements Outlet {
         handlers.trigger(new DueJob(key, JobMessages.data(data), JobKeys.isFailed(trigger.key())))
                 .contextWrite(context -> key.target() instanceof JobTarget.Actor
                         ? context
-                        : context.put(Attempt.class, trigger.attempt()))
+                        : context.put(TriggerAttempt.class, trigger.attempt()))
                 .subscribeOn(time.detachedScheduler())
                 .map(accepted -> accepted ? Outcome.SUCCEEDED : Outcome.undelivered("the instance is stopping"))
                 .onErrorResume(error -> Mono.just(failed(key, Outcome.of(error))))

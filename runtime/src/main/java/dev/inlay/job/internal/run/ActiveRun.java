@@ -1,15 +1,11 @@
 package dev.inlay.job.internal.run;
 
-import org.slf4j.LoggerFactory;
-import dev.inlay.internal.schedule.Progress;
-import org.slf4j.Logger;
-import org.slf4j.event.Level;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.JobRun;
-import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
@@ -22,17 +18,21 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /** A trigger from its arrival in this instance until its method has ended. Thread-safe. */
 public final class ActiveRun implements JobContext {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JobContext.class); private static final ThreadLocal<@Nullable ActiveRun> CURRENT = new ThreadLocal<>();
+    private static final Logger LOG = LoggerFactory.getLogger(JobContext.class);
+    private static final ThreadLocal<@Nullable ActiveRun> CURRENT = new ThreadLocal<>();
     private static final int MAX_MESSAGE = 200;
 
     private final DueJob job;
-    private final @Nullable Attempt attempt;
+    private final @Nullable TriggerAttempt attempt;
     private final String method;
     private final TimeSource time;
     private final Instant arrived;
@@ -52,7 +52,7 @@ public final class ActiveRun implements JobContext {
     private volatile boolean isCancelled;
 
     /** @param attempt null if the scheduler does not send it, and so keeps no runs either */
-    ActiveRun(DueJob job, @Nullable Attempt attempt, String method, TimeSource time) {
+    ActiveRun(DueJob job, @Nullable TriggerAttempt attempt, String method, TimeSource time) {
         this.job = job;
         this.attempt = attempt;
         this.method = method;
@@ -101,7 +101,8 @@ public final class ActiveRun implements JobContext {
     }
 
     @Override
-    public void log(Level level, String message) { LOG.atLevel(level).log("{}: {}", name(), message);
+    public void log(Level level, String message) {
+        LOG.atLevel(level).log("{}: {}", name(), message);
         log.add(time.now(), level, String.valueOf(message));
     }
 

@@ -1,6 +1,6 @@
 package dev.inlay.job.internal.run;
 
-import dev.inlay.job.internal.store.Documents;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.scheduler.JobData;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +14,7 @@ public final class DataTypes {
 
     /** The type of plain bytes if there is no context. */
     public static String withContext(Map<String, String> context) {
-        return context.isEmpty() ? "" : WITH_CONTEXT + Documents.encode(context);
+        return context.isEmpty() ? "" : WITH_CONTEXT + SchedulerDocuments.encode(context);
     }
 
     /** The data as the APIs and the routes of an application show them. */
@@ -26,7 +26,7 @@ public final class DataTypes {
         if (!type.startsWith(WITH_CONTEXT)) {
             return Map.of();
         }
-        Map<?, ?> stored = Documents.decode("context", type.substring(WITH_CONTEXT.length()), Map.class);
+        Map<?, ?> stored = SchedulerDocuments.decode("context", type.substring(WITH_CONTEXT.length()), Map.class);
         Map<String, String> context = new HashMap<>();
         stored.forEach((name, value) -> context.put(String.valueOf(name), String.valueOf(value)));
         return context;

@@ -8,9 +8,9 @@ import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.delivery.MethodOffer;
-import dev.inlay.job.internal.trigger.Attempt;
 import dev.inlay.job.internal.trigger.NameTable;
 import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobHandler;
 import dev.inlay.scheduler.JobScheduler;
@@ -166,7 +166,7 @@ public final class JobRegistry {
 
     /** Keeps a run for the duration of its work. */
     public Mono<Void> track(
-            DueJob job, @Nullable Attempt attempt, String method, Function<ActiveRun, Mono<Void>> work) {
+            DueJob job, @Nullable TriggerAttempt attempt, String method, Function<ActiveRun, Mono<Void>> work) {
         RunReporter runs = reporter();
         return Mono.using(
                 () -> runs.add(new ActiveRun(job, attempt, method, time)),

@@ -1,12 +1,12 @@
 package dev.inlay.job.internal.run;
 
-import org.slf4j.event.Level;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.internal.control.RunSizes;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.slf4j.event.Level;
 
 /** The latest lines that a run has logged. Thread-safe. */
 final class RunLog {

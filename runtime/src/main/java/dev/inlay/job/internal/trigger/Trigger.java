@@ -36,8 +36,8 @@ public record Trigger(String key, long generation, String target, Progress progr
     }
 
     /** What the application receives with this trigger. */
-    public Attempt attempt() {
-        return new Attempt(
+    public TriggerAttempt attempt() {
+        return new TriggerAttempt(
                 generation,
                 Micros.of(progress.created()),
                 progress.triggered(),

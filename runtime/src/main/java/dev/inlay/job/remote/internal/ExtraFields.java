@@ -6,9 +6,9 @@ import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.delivery.MethodOffer;
-import dev.inlay.job.internal.store.Documents;
-import dev.inlay.job.internal.trigger.Attempt;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import dev.inlay.job.internal.trigger.Micros;
+import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequest;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResult;
 import dev.inlay.protocol.internal.scheduler.WatchJobsRequestResultStatus;
@@ -159,7 +159,7 @@ public final class ExtraFields {
     /** Adds the job methods of an instance, each as JSON. */
     public static WatchJobsRequest withMethods(WatchJobsRequest initial, List<MethodOffer> methods) {
         Field.Builder all = Field.newBuilder();
-        methods.forEach(method -> all.addLengthDelimited(ByteString.copyFromUtf8(Documents.encode(method))));
+        methods.forEach(method -> all.addLengthDelimited(ByteString.copyFromUtf8(SchedulerDocuments.encode(method))));
         return initial.toBuilder()
                 .mergeUnknownFields(UnknownFieldSet.newBuilder()
                         .addField(METHODS, all.build())
@@ -169,11 +169,11 @@ public final class ExtraFields {
 
     public static List<MethodOffer> methodsOf(WatchJobsRequest initial) {
         return initial.getUnknownFields().getField(METHODS).getLengthDelimitedList().stream()
-                .map(json -> Documents.decode("methods", json.toStringUtf8(), MethodOffer.class))
+                .map(json -> SchedulerDocuments.decode("methods", json.toStringUtf8(), MethodOffer.class))
                 .toList();
     }
 
-    public static void setAttempt(WatchJobsResponse.Builder trigger, Attempt attempt) {
+    public static void setAttempt(WatchJobsResponse.Builder trigger, TriggerAttempt attempt) {
         Field numbers = Field.newBuilder()
                 .addVarint(attempt.generation())
                 .addVarint(attempt.created())
@@ -185,11 +185,11 @@ public final class ExtraFields {
                 UnknownFieldSet.newBuilder().addField(ATTEMPT, numbers).build());
     }
 
-    public static @Nullable Attempt attemptOf(WatchJobsResponse trigger) {
+    public static @Nullable TriggerAttempt attemptOf(WatchJobsResponse trigger) {
         Iterator<Long> numbers =
                 trigger.getUnknownFields().getField(ATTEMPT).getVarintList().iterator();
         return numbers.hasNext()
-                ? new Attempt(
+                ? new TriggerAttempt(
                         numbers.next(),
                         numbers.next(),
                         numbers.next().intValue(),

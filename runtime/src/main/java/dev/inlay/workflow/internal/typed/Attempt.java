@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.internal.call.Ticket;
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.protocol.internal.workflow.AttemptTimeouts;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
@@ -37,7 +37,7 @@ public final class Attempt implements ActivityContext {
     private final TimeSource time;
     private final AtomicBoolean isUnsaved = new AtomicBoolean();
     private volatile byte @Nullable [] progress;
-    private volatile @Nullable Ticket ticket;
+    private volatile @Nullable AdmittedCall admittedCall;
     private volatile long heartbeatNanos;
     private volatile long retryAfterMillis;
 
@@ -115,7 +115,7 @@ public final class Attempt implements ActivityContext {
     /** Applies the timeouts to the code, gives it its progress, and awaits its end. */
     Mono<String> supervise(Mono<String> code) {
         return Mono.deferContextual(subscriber -> {
-                    ticket = Ticket.of(subscriber);
+                    admittedCall = AdmittedCall.of(subscriber);
                     return limit(code.doOnCancel(running::abandon));
                 })
                 .onErrorResume(failure -> running.awaitEnd().then(Mono.error(failure)));
@@ -144,12 +144,12 @@ public final class Attempt implements ActivityContext {
 
     /** Without the time for which the admitted code has had to wait. */
     private long nanoTime() {
-        Ticket admitted = ticket;
+        AdmittedCall admitted = admittedCall;
         return admitted == null ? time.nanoTime() : admitted.nanoTime();
     }
 
     private Mono<Long> after(Duration duration) {
-        Ticket admitted = ticket;
+        AdmittedCall admitted = admittedCall;
         return admitted == null ? Mono.delay(duration, time.scheduler()) : admitted.after(duration);
     }
 

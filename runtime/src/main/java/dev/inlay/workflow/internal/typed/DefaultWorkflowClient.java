@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.TypeRef;
-import dev.inlay.internal.call.Ticket;
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.message.RandomIds;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionResumedEvent;
@@ -215,7 +215,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                             null)))
                     .map(found -> () -> recorder.evaluate(type, update, call, () -> resultOf(found)));
         });
-        return Ticket.awaitingWorkflow(answered)
+        return AdmittedCall.awaitingWorkflow(answered)
                 .flatMap(result -> Schedulers.isInNonBlockingThread()
                         ? onBlockingThread("the function of an update", id, result)
                         : Mono.fromCallable(result));
@@ -304,7 +304,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                 .switchIfEmpty(Mono.defer(() -> lettingTimePass(workflows.awaitUnlessPurged(id, Workflows::hasEnded))))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .mapNotNull(end -> resultOf(end, type)));
-        return Ticket.awaitingWorkflow(result);
+        return AdmittedCall.awaitingWorkflow(result);
     }
 
     /** A test that blocks for a result lets virtual time pass, as for a retry. */

@@ -1,12 +1,12 @@
 package dev.inlay.job.internal.run;
 
-import dev.inlay.job.internal.store.Documents;
-import org.slf4j.event.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.job.JobRun;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 
 class RunLogTests {
 
@@ -34,10 +34,13 @@ class RunLogTests {
                 .containsExactly("x".repeat(1000) + "…");
     }
 
-@Test void aStoredRunOpensWithItsLog() {
-// A stored format: never change it.
-String stored = """
+    @Test
+    void aStoredRunOpensWithItsLog() {
+        // A stored format: never change it.
+        String stored = """
                 {"id":"1","job":"a","method":"a","state":"SUCCEEDED","log":[{"time":"1970-01-01T00:00:01Z","level":"WARN","message":"late"}]}""";
 
-assertThat(Documents.decode("run", stored, JobRun.class).log()).containsExactly(new JobRun.LogLine(Instant.ofEpochSecond(1), Level.WARN, "late")); }
+        assertThat(SchedulerDocuments.decode("run", stored, JobRun.class).log())
+                .containsExactly(new JobRun.LogLine(Instant.ofEpochSecond(1), Level.WARN, "late"));
+    }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.testkit.internal.job;
 
-import org.slf4j.event.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -266,17 +266,18 @@ public abstract class JobMethodContract extends SchedulerContract {
 
     @Test
     void aJobThatIsCancelledBeforeItsTimeAppearsInTheHistory() {
-startWith(PLAIN, job -> Mono.empty());
-jobs.schedule("mail-1", JobOptions.after(Duration.ofDays(1)));
+        startWith(PLAIN, job -> Mono.empty());
+        jobs.schedule("mail-1", JobOptions.after(Duration.ofDays(1)));
 
-assertThat(jobs.cancel("mail-1")).isTrue();
-assertThat(jobs.cancel("mail-1")).isFalse();
+        assertThat(jobs.cancel("mail-1")).isTrue();
+        assertThat(jobs.cancel("mail-1")).isFalse();
 
-assertThat(jobs.runs("mail-1", 5)).extracting(JobRun::state).containsExactly(JobRun.State.CANCELLED);
-assertThat(mail().lastSuccess()).isNull();
-}
+        assertThat(jobs.runs("mail-1", 5)).extracting(JobRun::state).containsExactly(JobRun.State.CANCELLED);
+        assertThat(mail().lastSuccess()).isNull();
+    }
 
-@Test void aCancellationStopsARunWithoutARetryAndKeepsASchedule() {
+    @Test
+    void aCancellationStopsARunWithoutARetryAndKeepsASchedule() {
         startWith(policy(5, Duration.ZERO, 0, null), job -> {
             job.progress(1, 3, "page");
             job.log(Level.DEBUG, "page \"1\"\n\0東");
@@ -298,7 +299,8 @@ assertThat(mail().lastSuccess()).isNull();
                 .extracting(JobRun::state)
                 .containsExactly(JobRun.State.CANCELLED, JobRun.State.CANCELLED);
         assertThat(jobs.runs("mail-once", 5))
-                .flatExtracting(JobRun::log).allMatch(line -> line.level() == Level.DEBUG)
+                .flatExtracting(JobRun::log)
+                .allMatch(line -> line.level() == Level.DEBUG)
                 .extracting(JobRun.LogLine::message)
                 .containsExactly("page \"1\"\n\0東");
         assertThat(jobs.status("mail-once")).isNull();

@@ -528,7 +528,7 @@ class WorkflowTransactionTests {
     void many_workflows_whose_activities_start_signal_and_publish_share_two_connections_or_one(Setup setup)
             throws Exception {
         use(setup);
-        assertThat(Pools.sizeOf(bank.pool())).isEqualTo(2);
+        assertThat(ConnectionPools.sizeOf(bank.pool())).isEqualTo(2);
 
         runMany(id + "-two-");
         AutoCloseable second = bank.takeConnection();

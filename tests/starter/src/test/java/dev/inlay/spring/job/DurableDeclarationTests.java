@@ -1,11 +1,7 @@
 package dev.inlay.spring.job;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.inlay.spring.job.elsewhere.BaseInOtherPackage;
-import org.springframework.scheduling.annotation.EnableAsync;
-import org.springframework.context.annotation.Lazy;
-import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
@@ -14,6 +10,7 @@ import dev.inlay.job.JobMethodStatus;
 import dev.inlay.spring.BootClasses;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.autoconfigure.InlayMethodAutoConfiguration;
+import dev.inlay.spring.job.elsewhere.BaseInOtherPackage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +25,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -76,11 +76,18 @@ class DurableDeclarationTests {
         void load(List<Class<?>> types) {}
     }
 
-    static class Hidden { @Bean @Lazy Object reports() { return new Reports(); } }
+    static class Hidden {
+        @Bean
+        @Lazy
+        Object reports() {
+            return new Reports();
+        }
+    }
 
-@EnableAsync static class Asynchronous {}
+    @EnableAsync
+    static class Asynchronous {}
 
-static class Inheriting extends BaseInOtherPackage {}
+    static class Inheriting extends BaseInOtherPackage {}
 
     static class Named {
         @Durable("${name}")
@@ -117,9 +124,13 @@ static class Inheriting extends BaseInOtherPackage {}
 
     @Test
     void aScheduleThatTheTypeOfItsBeanHidesIsRefused() {
-runner.withUserConfiguration(Enabled.class, Hidden.class).run(context -> assertThatThrownBy(() -> context.getBean("reports")).hasStackTraceContaining("Reports.send with @Durable and @Scheduled would never run")); }
+        runner.withUserConfiguration(Enabled.class, Hidden.class)
+                .run(context -> assertThatThrownBy(() -> context.getBean("reports"))
+                        .hasStackTraceContaining("Reports.send with @Durable and @Scheduled would never run"));
+    }
 
-@Test void beansOfOneClassHaveAJobEach() {
+    @Test
+    void beansOfOneClassHaveAJobEach() {
         runner.withBean(Enabled.class)
                 .withBean("east", Reports.class)
                 .withBean("west", Reports.class)
@@ -169,7 +180,9 @@ runner.withUserConfiguration(Enabled.class, Hidden.class).run(context -> assertT
         assertRefused(
                 reports.withBean(ScheduledAnnotationBeanPostProcessor.class),
                 "replace that bean with @EnableScheduling");
-        assertRefused(runner.withUserConfiguration(Asynchronous.class, Inheriting.class), "is package-private in another package");
+        assertRefused(
+                runner.withUserConfiguration(Asynchronous.class, Inheriting.class),
+                "is package-private in another package");
         assertRefused(runner.withBean(Named.class).withPropertyValues("name=" + "n".repeat(201)), "at most 200");
         assertRefused(runner.withBean(Overloads.class), "give one of them another name");
         assertRefused(runner.withBean(WithClass.class), "has a parameter with a Class");

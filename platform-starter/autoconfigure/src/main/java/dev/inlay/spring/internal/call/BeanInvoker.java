@@ -1,10 +1,10 @@
 package dev.inlay.spring.internal.call;
 
+import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.CallStop;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
-import dev.inlay.internal.call.Ticket;
 import dev.inlay.internal.kotlin.Coroutines;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.time.Durations;
@@ -78,13 +78,13 @@ public final class BeanInvoker implements MethodInvoker {
     @Override
     public Mono<Void> invoke(Invocation invocation, @Nullable Object... arguments) {
         Mono<Void> call = Mono.deferContextual(subscriber -> {
-            Ticket ticket = subscriber.get(Ticket.class);
+            AdmittedCall admittedCall = subscriber.get(AdmittedCall.class);
             CallStop stop = new CallStop();
             return stop.on(
-                            reasons(invocation, ticket).doOnNext(reason -> ticket.stop()),
+                            reasons(invocation, admittedCall).doOnNext(reason -> admittedCall.stop()),
                             call(stop, arguments),
                             background::reportIgnoredStop)
-                    .doOnTerminate(ticket::releaseConnection)
+                    .doOnTerminate(admittedCall::releaseConnection)
                     .contextWrite(outer -> CallerContext.withScope(outer, invocation.scope()));
         });
         Mono<Void> restored = background.inContext(invocation.context(), call);
@@ -93,14 +93,15 @@ public final class BeanInvoker implements MethodInvoker {
                 : background.begin(invocation::id, restored);
     }
 
-    private static Mono<Throwable> reasons(Invocation invocation, Ticket ticket) {
+    private static Mono<Throwable> reasons(Invocation invocation, AdmittedCall admittedCall) {
         Duration timeout = invocation.timeout();
         return timeout == null
                 ? invocation.stop()
                 : invocation
                         .stop()
                         .switchIfEmpty(Mono.never())
-                        .or(ticket.after(timeout)
+                        .or(admittedCall
+                                .after(timeout)
                                 .map(elapsed ->
                                         new TimeoutException("it has not ended within " + Durations.format(timeout))));
     }

@@ -30,7 +30,10 @@ public final class ProxyCheck {
             return ClassUtils.hasMethod(exposed, method.getName(), method.getParameterTypes())
                     ? null
                     : "cannot be called, because the proxy of its bean has only the interfaces (cure: declare it in one, or set spring.aop.proxy-target-class=true)";
-        } else if (modifiers == 0) { return isProxied && !canOverride(exposed, method) ? "is package-private in another package, so the proxy of its bean cannot pass calls on to it (cure: make it protected or public)" : null;
+        } else if (modifiers == 0) {
+            return isProxied && !canOverride(exposed, method)
+                    ? "is package-private in another package, so the proxy of its bean cannot pass calls on to it (cure: make it protected or public)"
+                    : null;
         }
         String cause = "is " + Modifier.toString(modifiers) + ", so ";
         String cure = " (cure: remove that modifier; in Kotlin, use the compiler plugin kotlin-spring)";
@@ -44,6 +47,11 @@ public final class ProxyCheck {
                 .orElse(null);
     }
 
-/** Whether a subclass in the package of the type can override the method. */
-public static boolean canOverride(Class<?> type, Method method) { int modifiers = method.getModifiers(); return (modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0 && ((modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0 || method.getDeclaringClass().getPackageName().equals(type.getPackageName())); }
+    /** Whether a subclass in the package of the type can override the method. */
+    public static boolean canOverride(Class<?> type, Method method) {
+        int modifiers = method.getModifiers();
+        return (modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0
+                && ((modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
+                        || method.getDeclaringClass().getPackageName().equals(type.getPackageName()));
+    }
 }

@@ -6,5 +6,7 @@ import org.springframework.scheduling.annotation.Async;
 /** A proxy of a subclass in another package cannot override its method. */
 public class BaseInOtherPackage {
 
-@Durable @Async void inherited() {}
+    @Durable
+    @Async
+    void inherited() {}
 }

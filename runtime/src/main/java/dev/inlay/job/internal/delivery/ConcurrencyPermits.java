@@ -1,8 +1,8 @@
 package dev.inlay.job.internal.delivery;
 
 import dev.inlay.internal.schedule.TriggerRule;
-import dev.inlay.job.internal.store.Documents;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.store.SchedulerDocuments;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
  *
  * <p>Invariant: a replica uses no more permits than the document gives it. Belongs to the {@link LoopThread}.
  */
-final class Permits {
+final class ConcurrencyPermits {
 
     /** The first renewal after a read may have begun before the replica in question has joined. */
     private static final int RENEWALS_UNTIL_GONE = 2;
@@ -44,7 +44,7 @@ final class Permits {
         private boolean isChecked;
     }
 
-    Permits(JobStore store, LoopThread thread) {
+    ConcurrencyPermits(JobStore store, LoopThread thread) {
         this.store = store;
         this.thread = thread;
     }
@@ -89,7 +89,7 @@ final class Permits {
             share.held = Math.min(share.held, wanted);
             share.isWriting = true;
             share.asked = wanted;
-            thread.read(write(Documents.PERMITS + target, self, wanted, limit), granted -> {
+            thread.read(write(SchedulerDocuments.PERMITS + target, self, wanted, limit), granted -> {
                 share.isWriting = false;
                 share.held = granted;
                 share.isChecked = true;
@@ -103,12 +103,12 @@ final class Permits {
 
     /** Stores an absolute number, so it can be repeated after a lost reply. */
     private Mono<Integer> write(String key, long own, int wanted, int limit) {
-        return Documents.untilWritten(
+        return SchedulerDocuments.untilWritten(
                 store.documents().get(key).defaultIfEmpty("").flatMap(stored -> {
                     Map<Long, Integer> next = new TreeMap<>(
                             stored.isEmpty()
                                     ? Map.of()
-                                    : Documents.decode(key, stored, Holders.class)
+                                    : SchedulerDocuments.decode(key, stored, Holders.class)
                                             .permits());
                     next.remove(own);
                     next.keySet().removeIf(run -> missing.computeIfAbsent(run, absent -> 0) >= RENEWALS_UNTIL_GONE);
@@ -118,7 +118,7 @@ final class Permits {
                     if (granted > 0) {
                         next.put(own, granted);
                     }
-                    String content = Documents.encode(new Holders(next));
+                    String content = SchedulerDocuments.encode(new Holders(next));
                     return content.equals(stored)
                             ? Mono.just(granted)
                             : store.documents()

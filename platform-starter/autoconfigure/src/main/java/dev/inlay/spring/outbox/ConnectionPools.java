@@ -8,7 +8,7 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.PropertyAccessorFactory;
 
 /** Inspects data sources and connection factories by the names of their properties, because each pool is an optional library. */
-final class Pools {
+final class ConnectionPools {
 
     /** The default of Hikari and of R2DBC's pool. */
     static final int USUAL_SIZE = 10;
@@ -18,11 +18,14 @@ final class Pools {
             List.of("maximumPoolSize", "metrics.maxAllocatedSize", "maxActive", "maxTotal", "maxPoolSize");
 
     /** Hibernate's settings that choose a connection, a schema or a user for each tenant. */
-private static final List<String> MULTITENANCY = List.of("hibernate.multi_tenant_connection_provider", "hibernate.multi_tenant.schema_mapper", "hibernate.multi_tenant.credentials_mapper");
+    private static final List<String> MULTITENANCY = List.of(
+            "hibernate.multi_tenant_connection_provider",
+            "hibernate.multi_tenant.schema_mapper",
+            "hibernate.multi_tenant.credentials_mapper");
 
-private static final String TARGET = "targetDataSource";
+    private static final String TARGET = "targetDataSource";
 
-    private Pools() {}
+    private ConnectionPools() {}
 
     /** Also behind the proxies of Spring; 0 if it is not known. */
     static int sizeOf(Object pool) {

@@ -10,15 +10,15 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /** One call in the {@link WorkAdmission}. It is in the Reactor context of the work, and on the threads of its method. Thread-safe. */
-public final class Ticket {
+public final class AdmittedCall {
 
-    private static final ThreadLocal<@Nullable Ticket> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable AdmittedCall> CURRENT = new ThreadLocal<>();
 
     /** A clock that stands just before its timeout is not read more often. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final WorkAdmission admission;
-    final WorkAdmission.Lane lane;
+    final WorkAdmission.MethodCalls methodCalls;
     final int priority;
 
     // Guarded by the admission.
@@ -38,24 +38,24 @@ public final class Ticket {
     private long pausedAt;
     private long pausedNanos;
 
-    Ticket(WorkAdmission admission, WorkAdmission.Lane lane, int priority) {
+    AdmittedCall(WorkAdmission admission, WorkAdmission.MethodCalls methodCalls, int priority) {
         this.admission = admission;
-        this.lane = lane;
+        this.methodCalls = methodCalls;
         this.priority = priority;
     }
 
     /** Null unless this thread is in a background method. */
-    public static @Nullable Ticket current() {
+    public static @Nullable AdmittedCall current() {
         return CURRENT.get();
     }
 
     /** Null unless the subscriber is admitted work. */
-    public static @Nullable Ticket of(ContextView subscriber) {
-        return subscriber.getOrDefault(Ticket.class, null);
+    public static @Nullable AdmittedCall of(ContextView subscriber) {
+        return subscriber.getOrDefault(AdmittedCall.class, null);
     }
 
     AutoCloseable bind() {
-        Ticket outer = CURRENT.get();
+        AdmittedCall outer = CURRENT.get();
         CURRENT.set(this);
         return () -> CURRENT.set(outer);
     }
@@ -63,15 +63,15 @@ public final class Ticket {
     /** Marks a wait for a workflow, whose activities may need the place or the connection of the caller. */
     public static <T> Mono<T> awaitingWorkflow(Mono<T> result) {
         return Mono.deferContextual(subscriber -> {
-            Ticket ticket = subscriber.getOrDefault(Ticket.class, current());
-            return ticket == null ? result : ticket.awaiting(result, 1, 0);
+            AdmittedCall call = subscriber.getOrDefault(AdmittedCall.class, current());
+            return call == null ? result : call.awaiting(result, 1, 0);
         });
     }
 
     /** Marks a blocking call of an actor, whose turn may belong to a reminder that waits for a connection. */
     public static <T> Mono<T> awaitingActor(Mono<T> result) {
-        Ticket ticket = current();
-        return ticket == null || ticket.connection == null ? result : ticket.awaiting(result, 0, 1);
+        AdmittedCall call = current();
+        return call == null || call.connection == null ? result : call.awaiting(result, 0, 1);
     }
 
     private <T> Mono<T> awaiting(Mono<T> result, int workflows, int actors) {
@@ -87,7 +87,7 @@ public final class Ticket {
     /** Blocks until a transaction may begin. A call that has a connection never waits for another, which could be a deadlock. */
     public void beforeTransaction(ConnectionShare share, Object begun) {
         noteBegin(begun);
-        if (connection != null || !share.appliesTo(lane.limits) || Schedulers.isInNonBlockingThread()) {
+        if (connection != null || !share.appliesTo(methodCalls.limits) || Schedulers.isInNonBlockingThread()) {
             return;
         }
         Mono<Void> granted;

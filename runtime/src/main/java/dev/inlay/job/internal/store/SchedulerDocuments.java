@@ -10,7 +10,7 @@ import java.util.Objects;
 import reactor.core.publisher.Mono;
 
 /** The keys and the JSON of what is in a {@link DocumentStore}. The target of an application follows each prefix. */
-public final class Documents {
+public final class SchedulerDocuments {
 
     /** One for each paused job or method. */
     public static final String PAUSED = "paused/";
@@ -41,7 +41,7 @@ public final class Documents {
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
 
-    private Documents() {}
+    private SchedulerDocuments() {}
 
     public static String encode(Object value) {
         return new String(JsonCodec.standard().encode(value), StandardCharsets.UTF_8);

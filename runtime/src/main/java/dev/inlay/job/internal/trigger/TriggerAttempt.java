@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param triggered how many due times are done
  * @param number from 1
  */
-public record Attempt(long generation, long created, int triggered, int number, Instant due) {
+public record TriggerAttempt(long generation, long created, int triggered, int number, Instant due) {
 
     /** The same for all attempts of one due time of one registration. */
     public String triggerId() {

@@ -35,16 +35,14 @@ public final class ReminderData {
         UnknownFieldSet.Field field = UnknownFieldSet.Field.newBuilder()
                 .addLengthDelimited(ByteString.copyFromUtf8(context))
                 .build();
+        ByteString value = document.length == 0 ? ByteString.copyFromUtf8("null") : ByteString.copyFrom(document);
+        // Appended, because setUnknownFields of this builder has another signature in protobuf 4.
+        ByteString unknown = UnknownFieldSet.newBuilder()
+                .addField(CONTEXT_FIELD, field)
+                .build()
+                .toByteString();
         return new JobData(
-                BYTES,
-                BytesValue.newBuilder()
-                        .setValue(
-                                document.length == 0 ? ByteString.copyFromUtf8("null") : ByteString.copyFrom(document))
-                        .setUnknownFields(UnknownFieldSet.newBuilder()
-                                .addField(CONTEXT_FIELD, field)
-                                .build())
-                        .build()
-                        .toByteArray());
+                BYTES, BytesValue.of(value).toByteString().concat(unknown).toByteArray());
     }
 
     /** The stored context; empty if the data have none. */

@@ -5,6 +5,7 @@ import dev.inlay.app.JobCallbacks;
 import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.app.internal.Unreachable;
 import dev.inlay.block.BlockContext;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
@@ -100,9 +101,14 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
                 .doOnError(error -> logFailure(run, error));
     }
 
-    private static void logFailure(ActiveRun run, Throwable error) {
+    private void logFailure(ActiveRun run, Throwable error) {
         if (run.isCancelled()) {
             LOG.info("The job '{}' was cancelled", run.name());
+        } else if (handlers.isClosed()) {
+            LOG.warn(
+                    "The job '{}' has not ended within the grace period of the shutdown: {}",
+                    run.name(),
+                    ErrorMessages.of(error));
         } else if (error instanceof RejectedJobException) {
             if (!isNotFound(error)) {
                 LOG.error("An attempt of the job '{}' has failed: {}", run.name(), error.getMessage());

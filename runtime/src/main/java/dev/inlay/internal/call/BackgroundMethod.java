@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
 /** What every kind of background work goes through to call one method: admission, context, advice and the crash guard. Thread-safe. */
 public final class BackgroundMethod {
@@ -65,7 +66,10 @@ public final class BackgroundMethod {
 
     /** The values of a {@link ContextText} that this application restores. */
     public Map<String, String> readContext(String text) {
-        return context.equals(StoredContext.NONE) ? Map.of() : ContextText.read(text);
+        Map<String, String> values = context.equals(StoredContext.NONE) ? Map.of() : ContextText.read(text);
+        // A value that does not have its type fails here, where a listener drops the event instead of retrying it.
+        context.restore(values, Context.empty());
+        return values;
     }
 
     /** See {@link MethodInvoker#admit}. */

@@ -1,10 +1,12 @@
 package dev.inlay.internal.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import ch.qos.logback.classic.Level;
 import dev.inlay.component.LogLines;
 import dev.inlay.time.TimeSource;
+import io.micrometer.tracing.Tracer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -149,12 +151,24 @@ class CrashGuardTests {
         }
     }
 
+    @Test
+    void a_value_of_the_wrong_type_makes_a_context_malformed() {
+        BackgroundMethod method =
+                method(restart(), new NamedContext(List.of(), List.of(), List.of("tenant"), 100, () -> Tracer.NOOP));
+
+        assertThatIllegalArgumentException().isThrownBy(() -> method.readContext("long.tenant=abc"));
+    }
+
     private BackgroundMethod method(CrashGuard guard) {
+        return method(guard, StoredContext.NONE);
+    }
+
+    private BackgroundMethod method(CrashGuard guard, StoredContext context) {
         return new BackgroundMethod(
                 new MethodLimits("method", 1, true, null, true, null),
                 new NoAdvice(),
                 new WorkAdmission(TimeSource.of(clock)),
-                StoredContext.NONE,
+                context,
                 guard);
     }
 

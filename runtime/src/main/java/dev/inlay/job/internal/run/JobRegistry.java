@@ -54,6 +54,7 @@ public final class JobRegistry {
     private volatile @Nullable HistoryLimits history;
     private volatile @Nullable RunReporter reporter;
     private volatile boolean isStopped;
+    private volatile boolean isClosed;
     private @Nullable Instant firstStart;
 
     public JobRegistry(JobScheduler scheduler, TimeSource time) {
@@ -251,6 +252,14 @@ public final class JobRegistry {
     }
 
     public Mono<Void> close() {
-        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(nextOffer::dispose);
+        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(() -> {
+            isClosed = true;
+            nextOffer.dispose();
+        });
+    }
+
+    /** Whether the grace period of a shutdown is over. */
+    public boolean isClosed() {
+        return isClosed;
     }
 }

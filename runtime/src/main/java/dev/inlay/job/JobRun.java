@@ -36,7 +36,22 @@ public record JobRun(
         @Nullable String failure,
         List<LogLine> log) {
 
-    /** Copies the log. A stored run may have none. */
+    /**
+     * Creates a run with a copy of the log. A stored run may have no log.
+     *
+     * @param id identifies the attempt
+     * @param job the name of the job or task
+     * @param method the name of the job method, or {@link JobMethodStatus#OTHER}
+     * @param state whether and how the attempt has ended
+     * @param attempt the number of the attempt for its due time, from 1
+     * @param due the due time
+     * @param started when the method was called
+     * @param duration how long the method has run, or has run so far
+     * @param instance the host name and the process id of the instance, or an empty string if no instance had the job
+     * @param progress what the method has last reported to its {@link JobContext}, or {@code null}
+     * @param failure the exception with its causes and the top of their stack traces, or {@code null} unless the attempt has failed
+     * @param log the latest lines that the method has passed to {@link JobContext#log(Level, String)}, the oldest first
+     */
     public JobRun {
         log = log == null ? List.of() : List.copyOf(log);
     }

@@ -12,6 +12,7 @@ import dev.inlay.pubsub.EventPreparation;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.spring.internal.sql.ApplicationDatabases;
 import dev.inlay.spring.internal.sql.TableCreation;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
@@ -56,7 +57,6 @@ import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the {@link Outbox}, the {@link Inbox} and the {@link PublishClient} of
@@ -109,7 +109,7 @@ public class InlayOutboxAutoConfiguration {
     ApplicationDatabases inlayApplicationDatabases(
             ObjectProvider<JdbcDatabases> jdbc, ObjectProvider<R2dbcDatabase> r2dbc, ListableBeanFactory beans) {
         // The same objects each time, by which tasks find the outbox of their database.
-        Supplier<List<SqlDatabase>> databases = SingletonSupplier.of(() -> Stream.<SqlDatabase>concat(
+        Supplier<List<SqlDatabase>> databases = new LateLookup<>(() -> Stream.<SqlDatabase>concat(
                         jdbc.stream().flatMap(each -> each.all().stream()),
                         r2dbc.stream().flatMap(each -> each.withOthers(all(beans, ReactiveTransactionManager.class))))
                 .toList());

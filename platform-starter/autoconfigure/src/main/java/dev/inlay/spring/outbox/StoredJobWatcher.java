@@ -48,7 +48,7 @@ final class StoredJobWatcher implements DatabaseService {
     @Override
     public Mono<Void> start() {
         Duration interval = settings.pollInterval().multipliedBy(POLL_INTERVALS);
-        return Mono.fromRunnable(() -> timer.update(Flux.interval(Duration.ZERO, interval, time.scheduler())
+        Mono<Void> poll = Mono.fromRunnable(() -> timer.update(Flux.interval(Duration.ZERO, interval, time.scheduler())
                 .takeWhile(tick -> !hasOutbox.getAsBoolean())
                 .onBackpressureDrop()
                 .concatMap(tick -> SideCalls.detached(this::hasChanges), 0)
@@ -63,6 +63,16 @@ final class StoredJobWatcher implements DatabaseService {
                         null,
                         error -> LOG.warn(
                                 "The changes of jobs in the table {} cannot be applied", settings.table(), error))));
+        return findDatabases().then(poll);
+    }
+
+    /**
+     * On the thread that starts this service: Spring 7.1 can deadlock if one thread looks for lazy beans while another one creates some.
+     * After a failure, as for a bean that is still being created, the poll tries again.
+     */
+    private Mono<Boolean> findDatabases() {
+        return orFalse(Mono.fromSupplier(
+                () -> !Schedulers.isInNonBlockingThread() && !databases.get().isEmpty()));
     }
 
     private Mono<Boolean> hasChanges() {

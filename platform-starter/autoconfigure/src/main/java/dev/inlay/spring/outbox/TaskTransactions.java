@@ -4,11 +4,11 @@ import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.TaskSink;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.scheduler.Job;
+import dev.inlay.spring.internal.LateLookup;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
 /** Makes background tasks part of the caller's transaction: in the table of jobs if that is in its database, else in the outbox. Thread-safe. */
@@ -27,7 +27,7 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
             JobChanges changes,
             TaskOutbox outbox,
             boolean hasJobsInPostgres) {
-        this.databases = SingletonSupplier.of(() -> databases.get().stream()
+        this.databases = new LateLookup<>(() -> databases.get().stream()
                 .map(database -> forTasks(database, managers))
                 .toList());
         this.changes = changes;

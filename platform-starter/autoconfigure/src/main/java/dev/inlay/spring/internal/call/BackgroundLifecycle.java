@@ -4,6 +4,7 @@ import dev.inlay.internal.call.NamedContext;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.spring.BackgroundProperties;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
 import dev.inlay.time.internal.CallerContext;
 import io.micrometer.tracing.Tracer;
@@ -20,7 +21,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Keeps an application with background methods running. An application without any loads nothing else for them. */
 public final class BackgroundLifecycle
@@ -52,7 +52,7 @@ public final class BackgroundLifecycle
                 names.baggage(),
                 names.threadLocals(),
                 names.maxSize().toBytes(),
-                SingletonSupplier.of(() -> beans.getBeanProvider(Tracer.class).getIfUnique(() -> Tracer.NOOP))::obtain);
+                new LateLookup<>(() -> beans.getBeanProvider(Tracer.class).getIfUnique(() -> Tracer.NOOP)));
     }
 
     synchronized BackgroundMethods methods() {

@@ -1,5 +1,6 @@
 package dev.inlay.spring;
 
+import dev.inlay.job.internal.control.HistoryLimits;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,11 @@ public record JobProperties(
         @DefaultValue History history) {
 
     static final JobProperties DEFAULTS = new JobProperties(
-            null, List.of("*"), List.of(), null, new History(Duration.ofDays(7), DataSize.ofMegabytes(2)));
+            null,
+            List.of("*"),
+            List.of(),
+            null,
+            new History(HistoryLimits.DEFAULT.maxAge(), DataSize.ofBytes(HistoryLimits.DEFAULT.maxBytes())));
 
     /** @throws IllegalArgumentException if the number of workers is not positive */
     public JobProperties {

@@ -66,8 +66,12 @@ public final class BackgroundMethod {
 
     /** The values of a {@link ContextText} that this application restores. */
     public Map<String, String> readContext(String text) {
-        Map<String, String> values = context.equals(StoredContext.NONE) ? Map.of() : ContextText.read(text);
-        // A value that does not have its type fails here, where a listener drops the event instead of retrying it.
+        return context.equals(StoredContext.NONE) ? Map.of() : ContextText.read(text);
+    }
+
+    /** The same for text from another application. A value of the wrong type fails here, and not in a call that would be retried. */
+    public Map<String, String> readForeignContext(String text) {
+        Map<String, String> values = readContext(text);
         context.restore(values, Context.empty());
         return values;
     }

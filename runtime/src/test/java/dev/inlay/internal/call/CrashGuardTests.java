@@ -156,7 +156,7 @@ class CrashGuardTests {
         BackgroundMethod method =
                 method(restart(), new NamedContext(List.of(), List.of(), List.of("tenant"), 100, () -> Tracer.NOOP));
 
-        assertThatIllegalArgumentException().isThrownBy(() -> method.readContext("long.tenant=abc"));
+        assertThatIllegalArgumentException().isThrownBy(() -> method.readForeignContext("long.tenant=abc"));
     }
 
     private BackgroundMethod method(CrashGuard guard) {

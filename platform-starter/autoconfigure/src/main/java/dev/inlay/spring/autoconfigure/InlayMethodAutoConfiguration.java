@@ -4,6 +4,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppChannel;
 import dev.inlay.binding.internal.BindingRegistry;
+import dev.inlay.spring.internal.CreatedBeanTypes;
 import dev.inlay.spring.internal.binding.BindingMethods;
 import dev.inlay.spring.internal.binding.ControllerRoutes;
 import dev.inlay.spring.internal.job.DurableSchedulingInstaller;
@@ -48,6 +49,11 @@ public class InlayMethodAutoConfiguration {
     @Bean
     static DurableSchedulingInstaller inlayDurableSchedulingInstaller() {
         return new DurableSchedulingInstaller();
+    }
+
+    @Bean
+    static CreatedBeanTypes inlayCreatedBeanTypes() {
+        return new CreatedBeanTypes();
     }
 
     @Bean

@@ -74,7 +74,7 @@ record ScheduledMethod(
             }
             return new ScheduledMethod(jobs, Map.of(), null);
         }
-        scheduling.register(method.method().method());
+
         Map<String, JobOptions> schedules = new HashMap<>();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < jobs.size(); i++) {

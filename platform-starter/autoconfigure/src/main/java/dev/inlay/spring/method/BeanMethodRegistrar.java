@@ -5,14 +5,18 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.app.AppHealth;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.kotlin.KotlinMethods;
+import dev.inlay.job.Durable;
+import dev.inlay.spring.internal.CreatedBeanTypes;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.time.internal.ElasticScheduler;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +32,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import reactor.core.scheduler.Scheduler;
 
 /**
@@ -50,6 +55,8 @@ public final class BeanMethodRegistrar
     private final ObjectProvider<InlayRuntime> runtime;
     private final List<MethodKind<?>> kinds;
     private final List<MethodKind<?>> found = new ArrayList<>();
+    private final Set<Class<?>> searched = new HashSet<>();
+    private final Set<Method> added = new HashSet<>();
     private @Nullable Scheduler threads;
 
     /** @param runtime is used only if there are such methods */
@@ -71,6 +78,7 @@ public final class BeanMethodRegistrar
             Class<?> type =
                     ScopedProxyUtils.isScopedTarget(bean) ? null : AutoProxyUtils.determineTargetClass(beans, bean);
             if (type != null) {
+                searched.add(ClassUtils.getUserClass(type));
                 for (MethodKind<?> kind : kinds) {
                     if (annotations.mayHave(type, kind.annotation())) {
                         addMethods(bean, type, kind);
@@ -80,6 +88,39 @@ public final class BeanMethodRegistrar
         }
         kinds.forEach(MethodKind::checkSettings);
         found.forEach(kind -> kind.register(runtime.getObject()));
+        beans.getBeanProvider(CreatedBeanTypes.class, false)
+                .ifUnique(created -> created.listen(this::checkHiddenMethods));
+    }
+
+    private void checkHiddenMethods(Class<?> type) {
+        if (searched.contains(type)) {
+            return;
+        }
+        MethodAnnotations annotations = new MethodAnnotations();
+        for (MethodKind<?> kind : kinds) {
+            if (annotations.has(type, kind.annotation())) {
+                annotatedMethods(type, kind.annotation()).keySet().stream()
+                        .filter(method -> !isAdded(method, type))
+                        .forEach(method -> reportHidden(method, kind.annotation()));
+            }
+        }
+    }
+
+    private boolean isAdded(Method method, Class<?> type) {
+        return added.stream()
+                .anyMatch(known -> known.getName().equals(method.getName())
+                        && known.getDeclaringClass().isAssignableFrom(type));
+    }
+
+    /** With the other annotations, such a bean does not stop a released program. */
+    private static void reportHidden(Method method, Class<?> annotation) {
+        String problem = "The method " + method.getDeclaringClass().getSimpleName() + "." + method.getName() + " with @"
+                + annotation.getSimpleName()
+                + " would never run, because the class of its bean is not known at the start (cure: declare the bean with its class instead of an interface, or create it without @Lazy and without a FactoryBean)";
+        if (annotation == Durable.class) {
+            throw new IllegalStateException(problem);
+        }
+        LOG.warn(problem);
     }
 
     /** Has no effect if other applications can call this one, since the calls have started then. */
@@ -95,6 +136,7 @@ public final class BeanMethodRegistrar
         if (!annotated.isEmpty() && !found.contains(kind)) {
             found.add(kind);
         }
+        added.addAll(annotated.keySet());
         annotated.forEach((method, annotation) -> {
             BeanMethod called = new BeanMethod(method, bean, type, kind.annotation(), beans, threads());
             String problem = KotlinMethods.problem(method);

@@ -26,6 +26,11 @@ final class MethodAnnotations {
         }
     }
 
+    /** The same, but false for a class that cannot be read. */
+    boolean has(Class<?> type, Class<? extends Annotation> annotation) {
+        return mayHave(type, annotation) && byClass.containsKey(type);
+    }
+
     private Set<Class<? extends Annotation>> of(@Nullable Class<?> type) {
         if (type == null || type.getName().startsWith("java.")) {
             return Set.of();

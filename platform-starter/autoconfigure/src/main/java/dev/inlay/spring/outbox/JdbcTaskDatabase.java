@@ -16,7 +16,9 @@ record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc, boolean isRout
         this(
                 database,
                 new JdbcTemplate(database.dataSource()),
-                managers.stream().anyMatch(manager -> ConnectionPools.mayRoute(manager, database.dataSource())));
+                managers.stream()
+                        .filter(manager -> JdbcDatabases.dataSource(manager).allMatch(database.dataSource()::equals))
+                        .anyMatch(manager -> ConnectionPools.mayRoute(manager, database.dataSource())));
     }
 
     @Override

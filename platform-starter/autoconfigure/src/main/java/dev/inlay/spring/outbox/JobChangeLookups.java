@@ -33,9 +33,6 @@ final class JobChangeLookups {
 
     /** Whether a change that concerns the topic was committed before this call, and still waits. */
     Mono<Boolean> hasChange(String topic) {
-        if (topic.equals(JobOutbox.ANY_JOB)) {
-            return table.hasEvents(JobChanges.DESTINATION);
-        }
         return Mono.defer(() -> {
             Lookup lookup = new Lookup(topic, new AtomicBoolean());
             return lookups.add(lookup).then(Mono.fromSupplier(lookup.isFound()::get));
@@ -43,6 +40,17 @@ final class JobChangeLookups {
     }
 
     private Mono<Void> query(List<Lookup> batch) {
+        List<Lookup> ofAnyJob = batch.stream()
+                .filter(lookup -> lookup.topic().equals(JobOutbox.ANY_JOB))
+                .toList();
+        if (ofAnyJob.isEmpty()) {
+            return queryTopics(batch);
+        }
+        return table.hasEvents(JobChanges.DESTINATION).filter(hasAny -> hasAny).flatMap(hasAny -> queryTopics(batch)
+                .doOnSuccess(done -> ofAnyJob.forEach(lookup -> lookup.isFound().set(true))));
+    }
+
+    private Mono<Void> queryTopics(List<Lookup> batch) {
         List<String> topics = Stream.concat(
                         Stream.of(JobOutbox.ANY_JOB), batch.stream().map(Lookup::topic))
                 .distinct()

@@ -70,9 +70,9 @@ final class StoredJobWatcher implements DatabaseService {
      * On the thread that starts this service: Spring 7.1 can deadlock if one thread looks for lazy beans while another one creates some.
      * After a failure, as for a bean that is still being created, the poll tries again.
      */
-    private Mono<Boolean> findDatabases() {
-        return orFalse(Mono.fromSupplier(
-                () -> !Schedulers.isInNonBlockingThread() && !databases.get().isEmpty()));
+    private Mono<?> findDatabases() {
+        return Mono.fromSupplier(() -> Schedulers.isInNonBlockingThread() ? null : databases.get())
+                .onErrorComplete();
     }
 
     private Mono<Boolean> hasChanges() {

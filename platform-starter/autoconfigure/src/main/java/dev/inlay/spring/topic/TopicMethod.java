@@ -94,15 +94,19 @@ final class TopicMethod implements EventHandler {
 
     @Override
     public Mono<Void> handle(List<Received> events) {
-        return Mono.defer(() -> events.size() == 1 ? call(events) : callByContext(events));
+        return Mono.defer(() -> events.size() == 1 ? call(events, contextOf(events.get(0))) : callByContext(events));
     }
 
     /** A call has one context, so a batch is divided where that changes. A part that fails or is dropped must not take later ones along unseen. */
     private Mono<Void> callByContext(List<Received> events) {
         return Flux.fromIterable(events)
-                .bufferUntilChanged(event -> Optional.ofNullable(contextOf(event)))
-                .concatMapDelayError(part ->
-                        call(part).cast(DropEventException.class).onErrorResume(DropEventException.class, Mono::just))
+                .map(event -> Map.entry(event, Optional.ofNullable(contextOf(event))))
+                .bufferUntilChanged(Map.Entry::getValue)
+                .concatMapDelayError(part -> call(
+                                part.stream().map(Map.Entry::getKey).toList(),
+                                part.get(0).getValue().orElse(null))
+                        .cast(DropEventException.class)
+                        .onErrorResume(DropEventException.class, Mono::just))
                 .reduce((first, later) -> first)
                 .flatMap(Mono::error);
     }
@@ -111,16 +115,16 @@ final class TopicMethod implements EventHandler {
     private @Nullable Map<String, String> contextOf(Received received) {
         try {
             return received.event().extensions().get(ContextText.ATTRIBUTE) instanceof String text
-                    ? invoker.readContext(text)
+                    ? invoker.readForeignContext(text)
                     : Map.of();
         } catch (IllegalArgumentException malformed) {
             return null;
         }
     }
 
-    private Mono<Void> call(List<Received> events) {
+    private Mono<Void> call(List<Received> events, @Nullable Map<String, String> context) {
         CloudEvent<?> first = events.get(0).event();
-        Map<String, String> context = contextOf(events.get(0));
+
         if (context == null) {
             return Mono.error(new DropEventException("its attribute " + ContextText.ATTRIBUTE
                     + " is malformed (expected: name=value&name=value, URL-encoded)"));

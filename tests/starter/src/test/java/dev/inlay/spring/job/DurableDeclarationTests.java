@@ -126,7 +126,23 @@ class DurableDeclarationTests {
     void aScheduleThatTheTypeOfItsBeanHidesIsRefused() {
         runner.withUserConfiguration(Enabled.class, Hidden.class)
                 .run(context -> assertThatThrownBy(() -> context.getBean("reports"))
-                        .hasStackTraceContaining("Reports.send with @Durable and @Scheduled would never run"));
+                        .hasStackTraceContaining("Reports.send with @Durable would never run"));
+    }
+
+    static class HiddenJob {
+        @Bean
+        @Lazy
+        Object released() {
+            return new Released();
+        }
+    }
+
+    @Test
+    void aJobThatTheTypeOfItsBeanHidesIsReported(CapturedOutput log) {
+        runner.withUserConfiguration(HiddenJob.class)
+                .run(context -> assertThat(context.getBean("released")).isInstanceOf(Released.class));
+
+        assertThat(log).contains("pay with @Job would never run");
     }
 
     @Test

@@ -106,9 +106,9 @@ public final class BeanInvoker implements MethodInvoker {
                                         new TimeoutException("it has not ended within " + Durations.format(timeout))));
     }
 
-    /** See {@link BackgroundMethod#readContext}. */
-    public Map<String, String> readContext(String text) {
-        return background.readContext(text);
+    /** See {@link BackgroundMethod#readForeignContext}. */
+    public Map<String, String> readForeignContext(String text) {
+        return background.readForeignContext(text);
     }
 
     /** Admits and calls the method for an event. See {@link BackgroundMethod#deliver}. */

@@ -1,5 +1,6 @@
 package dev.inlay.spring.internal.transaction;
 
+import dev.inlay.spring.internal.LateLookup;
 import dev.inlay.state.internal.SqlTransaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -23,7 +23,7 @@ final class CallerTransactions implements SmartInitializingSingleton {
     private final Supplier<List<TransactionSource>> sources;
 
     CallerTransactions(ObjectProvider<Databases> databases) {
-        this.sources = SingletonSupplier.of(
+        this.sources = new LateLookup<>(
                 () -> databases.orderedStream().flatMap(Databases::all).toList());
     }
 

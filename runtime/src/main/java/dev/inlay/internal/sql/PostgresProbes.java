@@ -47,7 +47,7 @@ public final class PostgresProbes {
                         + " where name in ('client_encoding', 'DateStyle', 'application_name')");
     }
 
-    private static boolean ask(Session session, String query) throws SQLException {
+    static boolean ask(Session session, String query) throws SQLException {
         return Boolean.TRUE.equals(session.queryFirst(query, row -> row.require(0, Boolean.class)));
     }
 

@@ -5,11 +5,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -31,6 +33,9 @@ public final class Session implements AutoCloseable {
     private final @Nullable Map<String, Prepared> cache;
     private final Map<String, Markers> numbered = new HashMap<>();
     private SessionSetup setup = SessionSetup.NONE;
+    private boolean batchesInserts = true;
+    private @Nullable String process;
+    private @Nullable Runnable beforeClose;
 
     private record Prepared(PreparedStatement statement, Markers markers) {}
 
@@ -82,6 +87,20 @@ public final class Session implements AutoCloseable {
         this.setup = applied;
     }
 
+    /** Records which process of the server works for this session; see {@link PostgresProcessLimit}. */
+    public void identify(String serverProcess) {
+        this.process = serverProcess;
+    }
+
+    @Nullable String process() {
+        return process;
+    }
+
+    /** The action runs once. */
+    void beforeClose(Runnable action) {
+        this.beforeClose = action;
+    }
+
     /** Executes statements without parameters, whose results do not matter. */
     public void execute(String sql) throws SQLException {
         update(sql);
@@ -101,6 +120,9 @@ public final class Session implements AutoCloseable {
 
     /** Executes a statement once for each array of parameters, and returns how many rows each execution has changed. */
     public long[] batch(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+        if (!batchesInserts && sql.regionMatches(true, 0, "insert", 0, "insert".length())) {
+            return Objects.requireNonNull(transaction(same -> updateEach(sql, parameters)));
+        }
         return runPrepared(sql, true, (statement, markers) -> {
             for (@Nullable Object[] each : parameters) {
                 markers.bind(statement, each);
@@ -108,6 +130,19 @@ public final class Session implements AutoCloseable {
             }
             return Arrays.stream(statement.executeBatch()).asLongStream().toArray();
         });
+    }
+
+    private long[] updateEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+        long[] changed = new long[parameters.size()];
+        for (int i = 0; i < changed.length; i++) {
+            changed[i] = update(sql, parameters.get(i));
+        }
+        return changed;
+    }
+
+    /** For a driver that would merge the inserts of a batch: it could not count their rows, and two with the same key would fail. */
+    public void sendInsertsSingly() {
+        batchesInserts = false;
     }
 
     /** All rows of a statement. */
@@ -266,7 +301,12 @@ public final class Session implements AutoCloseable {
         return numbered.computeIfAbsent(sql, Markers::of);
     }
 
-    boolean isOpen() {
+    /** Breaks the connection whenever the server is silent for so long; zero for never. */
+    public void limitResponseTime(Duration timeout) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+    }
+
+    public boolean isOpen() {
         try {
             return !connection.isClosed();
         } catch (SQLException e) {
@@ -294,6 +334,11 @@ public final class Session implements AutoCloseable {
 
     @Override
     public void close() {
+        Runnable action = beforeClose;
+        beforeClose = null;
+        if (action != null) {
+            action.run();
+        }
         closeQuietly(connection);
     }
 

@@ -115,6 +115,18 @@ class PostgresConnectionTests {
                 .isEqualTo("[[true]]");
     }
 
+    @Test
+    void theDefaultRootCertificateIsTrusted(@TempDir Path home) throws IOException {
+        Files.copy(
+                certificate, Files.createDirectory(home.resolve(".postgresql")).resolve("root.crt"));
+        String former = System.setProperty("user.home", home.toString());
+        try {
+            assertThat(query(zurich("sslmode=verify-ca"), IS_ENCRYPTED, "")).isEqualTo("[[true]]");
+        } finally {
+            System.setProperty("user.home", former);
+        }
+    }
+
     /** Maven leaves the driver out of an application that declares it with the scope {@code test}. */
     @Test
     void theComponentsWorkWithoutTheDriverOnTheClassPath(PostgresServer server, @TempDir Path home)

@@ -1,5 +1,9 @@
 package dev.inlay.releases;
 
+import java.net.URISyntaxException;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.jdbc.core.JdbcTemplate;
+import com.zaxxer.hikari.HikariDataSource;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -28,7 +32,7 @@ class RollingUpgradeTests {
     private static final String STARTER = "inlay-spring-boot-starter";
     private static final int INSTANCES = 2;
 
-    private final List<ChildProcess> started = new ArrayList<>();
+    private final List<ChildProcess> started = new ArrayList<>(); private final List<Path> ownLibraries = new ArrayList<>();
 
     @TempDir
     Path folder;
@@ -39,12 +43,18 @@ class RollingUpgradeTests {
     }
 
     @Test
-    void onPostgresqlNoCallFailsAndNothingIsLost() throws IOException {
+    void onPostgresqlNoCallFailsAndNothingIsLost() throws IOException, URISyntaxException {
         try (EmbeddedPostgres server = EmbeddedPostgres.builder()
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start()) {
-            upgrade(
+            for (Class<?> library : List.of(HikariDataSource.class, JdbcTemplate.class, TransactionManager.class)) {
+ownLibraries.add(Path.of(library.getProtectionDomain().getCodeSource().getLocation().toURI()));
+}
+new JdbcTemplate(server.getPostgresDatabase()).execute("create schema shop");
+upgrade(
                     "--inlay.cluster.store=postgresql",
+// A release may have its tables in another schema than the pool.
+"--spring.datasource.hikari.connection-init-sql=set search_path to shop",
                     "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"));
         }
     }
@@ -112,7 +122,7 @@ class RollingUpgradeTests {
     private void start(Repository libraries, String... store) throws IOException {
         Path home = Files.createTempDirectory(folder, "home");
         List<Path> classPath = new ArrayList<>(libraries.classPath(STARTER));
-        classPath.add(0, folder.resolve("classes"));
+        classPath.add(0, folder.resolve("classes")); classPath.addAll(ownLibraries);
         List<String> command = Commands.java(
                 home,
                 classPath,

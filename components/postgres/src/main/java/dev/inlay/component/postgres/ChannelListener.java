@@ -77,7 +77,7 @@ record ChannelListener(PostgresConnector connector, Duration timeout, TimeSource
 
     private void receive(Session session, String channel, FluxSink<Optional<String>> sink) throws SQLException {
         JdbcDriver driver = JdbcDriver.get();
-        session.connection().setNetworkTimeout(Runnable::run, (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+        session.limitResponseTime(timeout);
         session.execute("listen " + channel);
         sink.next(Optional.empty());
         long checked = time.nanoTime();

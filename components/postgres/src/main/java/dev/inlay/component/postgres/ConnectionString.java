@@ -1,6 +1,8 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.sql.PostgresUrl;
+import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads connection strings in both forms of libpq and of Dapr's driver: {@code postgres://user:password@host:5432/database?…} and
- * {@code host=… password='with space'}. Messages contain no part of the string, since it holds a password.
+ * {@code host=… password='with space'}, and JDBC URLs. Messages contain no part of the string, since it holds a password.
  */
 final class ConnectionString {
 
@@ -35,6 +37,9 @@ final class ConnectionString {
      */
     static Map<String, String> parse(String text) {
         String stripped = text.strip();
+        if (stripped.startsWith(PostgresUrl.JDBC) || PostgresUrl.isOfWrapper(stripped)) {
+            return parse(PostgresUrl.ofJdbc(stripped, Map.of()));
+        }
         Matcher url = URL.matcher(stripped);
         return url.matches() ? ofUrl(url) : ofPairs(stripped);
     }
@@ -111,6 +116,6 @@ final class ConnectionString {
     private static InvalidComponentException invalid() {
         return new InvalidComponentException("metadata field 'connectionString' cannot be read (expected:"
                 + " postgres://<user>:<password>@<host>:5432/<database>, with special characters in the password as %40 for"
-                + " @, or host=<host> port=5432 user=<user> password=<password> dbname=<database>)");
+                + " @, or host=<host> port=5432 user=<user> password=<password> dbname=<database>, or a JDBC URL)");
     }
 }

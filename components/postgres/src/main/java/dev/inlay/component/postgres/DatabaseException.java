@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.PermanentFailure;
 import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.component.postgres.internal.JdbcDriver;
@@ -147,9 +148,11 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.equals(otherCode);
     }
 
-    /** Another attempt does not help if a right is missing, or if the tables are newer. */
+    /** Another attempt does not help if a right is missing, if the tables are newer, or if the data source is unfit. */
     @Override
     public boolean isPermanent() {
-        return has(NO_RIGHT) || getCause() instanceof NewerFormatException;
+        return has(NO_RIGHT)
+                || getCause() instanceof NewerFormatException
+                || getCause() instanceof InvalidComponentException;
     }
 }

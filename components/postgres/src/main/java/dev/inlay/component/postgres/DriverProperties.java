@@ -1,9 +1,14 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.postgres.internal.JdbcDriver;
 import dev.inlay.component.postgres.internal.PostgresSocketFactory;
 import dev.inlay.component.postgres.internal.PostgresTlsFactory;
+import dev.inlay.internal.sql.ConnectionSource.Login;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +32,10 @@ record DriverProperties(
         boolean isCaching,
         long maxResultBytes,
         boolean keepsTimeZone) {
+
+    /** The application may have chosen these for its own statements. */
+    static final List<String> OF_OTHER_STATEMENTS =
+            List.of("readOnly", "autosave", "stringtype", "reWriteBatchedInserts", "queryTimeout");
 
     /** The URL's beginning, for a driver that wraps PostgreSQL's. */
     private static final String SCHEME = ConnectionParameters.OF_THE_DRIVER + "scheme";
@@ -75,7 +84,16 @@ record DriverProperties(
         direct.setProperty("prepareThreshold", isCaching ? "1" : "0");
         String database = URLEncoder.encode(settings.getOrDefault("dbname", user), StandardCharsets.UTF_8);
         String url = settings.getOrDefault(SCHEME, "jdbc:postgresql:") + "//" + host + ":" + port + "/" + database;
-        return new PostgresConnector.Host(address, url, direct, pooled);
+        return new PostgresConnector.Host(
+                address,
+                new Login(url, direct, DriverProperties::connect, List.of()),
+                new Login(url, pooled, DriverProperties::connect, List.of()));
+    }
+
+    /** DriverManager does not see the drivers of a child class loader, so it is only asked for the application's wrappers. */
+    private static Connection connect(String url, Properties properties) throws SQLException {
+        Connection connection = JdbcDriver.get().connect(url, properties);
+        return connection == null ? DriverManager.getConnection(url, properties) : connection;
     }
 
     private Properties ofClient() {
@@ -97,22 +115,29 @@ record DriverProperties(
         properties.setProperty(
                 "ApplicationName",
                 settings.getOrDefault("application_name", settings.getOrDefault("fallback_application_name", "inlay")));
-        String seconds = Long.toString(Math.min(connectTimeout.plusMillis(999).toSeconds(), Integer.MAX_VALUE / 1_000));
-        properties.setProperty("connectTimeout", seconds);
-        properties.setProperty("socketTimeout", seconds);
         properties.setProperty("tcpKeepAlive", String.valueOf(!"0".equals(settings.get("keepalives"))));
-        // Otherwise the driver would SET the application's name, in a session that a pooler gives to others.
-        properties.setProperty("assumeMinServerVersion", "12");
-        // A script reaches the server as it is, as from psql.
-        properties.setProperty("preferQueryMode", "extendedForPrepared");
-        // The application may have chosen these for its own statements.
-        List.of("readOnly", "autosave", "stringtype", "reWriteBatchedInserts").forEach(properties::remove);
-        // The details of an error quote values.
-        properties.setProperty("logServerErrorDetail", "false");
-        // The connector chooses among the hosts, and the driver would skip one that has just been promoted.
-        properties.setProperty("targetServerType", "any");
+        OF_OTHER_STATEMENTS.forEach(properties::remove);
+        properties.putAll(required(settings.getOrDefault(SCHEME, ""), connectTimeout));
         put(properties, "maxResultBuffer", maxResultBytes == 0 ? null : Long.toString(maxResultBytes));
         return properties;
+    }
+
+    /** What the components need of the driver, whatever the user has chosen. */
+    static Map<String, String> required(String url, Duration connectTimeout) {
+        long seconds = Math.min(connectTimeout.plusMillis(999).toSeconds(), Integer.MAX_VALUE / 1_000);
+        // This wrapper has properties of the same names, in milliseconds.
+        String timeout = Long.toString(url.contains(":aws-wrapper:") ? seconds * 1_000 : seconds);
+        return Map.ofEntries(
+                Map.entry("connectTimeout", timeout),
+                Map.entry("socketTimeout", timeout),
+                // Otherwise the driver would SET the application's name, in a session that a pooler gives to others.
+                Map.entry("assumeMinServerVersion", "12"),
+                // A script reaches the server as it is, as from psql.
+                Map.entry("preferQueryMode", "extendedForPrepared"),
+                // The details of an error quote values.
+                Map.entry("logServerErrorDetail", "false"),
+                // The connector chooses among the hosts, and the driver would skip one that has just been promoted.
+                Map.entry("targetServerType", "any"));
     }
 
     private void addTls(Properties properties) {

@@ -5,14 +5,28 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ApplicationDatabase;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates {@code pubsub.postgresql}: publish/subscribe for teams that have PostgreSQL and no broker. Dapr has no such type. */
 public final class PostgresBrokerFactory implements ComponentFactory {
 
     private static final int CONCURRENCY = 10;
+
+    private final Servers servers;
+
+    /** Creates components whose metadata names their server. */
+    public PostgresBrokerFactory() {
+        this.servers = Servers.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    PostgresBrokerFactory(Supplier<ApplicationDatabase> application) {
+        this.servers = new Servers(application);
+    }
 
     @Override
     public String type() {
@@ -22,7 +36,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
     @Override
     public List<MetadataField> fields() {
         return Stream.concat(
-                        PostgresMetadata.fields().stream(),
+                        Servers.fields().stream(),
                         Stream.of(
                                 TablePrefix.FIELD,
                                 MetadataField.string("consumerID"),
@@ -43,7 +57,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
                 metadata.duration("redeliverInterval", Duration.ofSeconds(60)),
                 context.time());
         return new PostgresBroker(
-                PostgresMetadata.of(metadata).sharedServer(context),
+                servers.shared(context, Schema.withPrefix(prefix).version()),
                 Schema.withPrefix(prefix),
                 context.json(),
                 group == null ? context.app().appId() : group,

@@ -5,12 +5,26 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ApplicationDatabase;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates {@code cluster.postgresql}: the members, keys and jobs of a cluster in tables. Dapr has no such type. */
 @InternalApi
 public final class PostgresClusterStoreFactory implements ComponentFactory {
+
+    private final Servers servers;
+
+    /** Creates components whose metadata names their server. */
+    public PostgresClusterStoreFactory() {
+        this.servers = Servers.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    PostgresClusterStoreFactory(Supplier<ApplicationDatabase> application) {
+        this.servers = new Servers(application);
+    }
 
     @Override
     public String type() {
@@ -19,7 +33,7 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
 
     @Override
     public List<MetadataField> fields() {
-        return Stream.concat(PostgresMetadata.fields().stream(), Stream.of(TablePrefix.FIELD))
+        return Stream.concat(Servers.fields().stream(), Stream.of(TablePrefix.FIELD))
                 .toList();
     }
 
@@ -29,7 +43,7 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
                 TablePrefix.of(context.metadata(), "cluster_jobs", "cluster_jobs_queue", "cluster_scheduler_replicas")
                         + "cluster_";
         return new PostgresClusterStore(
-                PostgresMetadata.of(context.metadata()).sharedServer(context),
+                servers.shared(context, prefix + "version"),
                 prefix,
                 context.time().uncontrolled());
     }

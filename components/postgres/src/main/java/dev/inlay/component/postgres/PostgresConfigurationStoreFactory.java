@@ -5,7 +5,9 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import dev.inlay.configuration.ConfigurationStore;
+import dev.inlay.internal.sql.ApplicationDatabase;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates {@code configuration.postgresql}: items in a table of the user, as Dapr has them. */
@@ -13,6 +15,18 @@ public final class PostgresConfigurationStoreFactory implements ComponentFactory
 
     /** PostgreSQL would cut longer names. */
     private static final String NAME = "[a-z0-9_/]{1,63}";
+
+    private final Servers servers;
+
+    /** Creates components whose metadata names their server. */
+    public PostgresConfigurationStoreFactory() {
+        this.servers = Servers.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    PostgresConfigurationStoreFactory(Supplier<ApplicationDatabase> application) {
+        this.servers = new Servers(application);
+    }
 
     @Override
     public String type() {
@@ -22,7 +36,7 @@ public final class PostgresConfigurationStoreFactory implements ComponentFactory
     @Override
     public List<MetadataField> fields() {
         return Stream.concat(
-                        PostgresMetadata.fields().stream()
+                        Servers.fields().stream()
                                 .map(field -> field.name().equals("connectionMaxIdleTime")
                                         ? field.withAliases("connMaxIdleTime")
                                         : field),
@@ -45,8 +59,8 @@ public final class PostgresConfigurationStoreFactory implements ComponentFactory
             throw new InvalidComponentException(
                     "metadata field 'notifyChannel' is '" + channel + "' " + Notifications.EXPECTED);
         }
-        Server server = PostgresMetadata.of(context.metadata()).sharedServer(context);
-        return new PostgresConfigurationStore(
-                server, '"' + table.replace(".", "\".\"") + '"', new Notifications(server, channel, context.time()));
+        String quoted = '"' + table.replace(".", "\".\"") + '"';
+        Server server = servers.shared(context, quoted);
+        return new PostgresConfigurationStore(server, quoted, new Notifications(server, channel, context.time()));
     }
 }

@@ -1,25 +1,28 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.postgres.internal.JdbcDriver;
+import dev.inlay.internal.sql.ConnectionSource.Login;
 import dev.inlay.internal.sql.Connector;
+import dev.inlay.internal.sql.Connector.Fault;
 import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
-import java.sql.Connection;
-import java.sql.DriverManager;
+import dev.inlay.time.Durations;
+import dev.inlay.time.internal.DetachedThreads;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import reactor.core.scheduler.Schedulers;
 
 /** Opens connections to the host that accepts writes, and detects a pooler in front of it. */
 final class PostgresConnector implements Connector {
@@ -27,8 +30,14 @@ final class PostgresConnector implements Connector {
     /** The time after which the next host is tried as well: one that is switched off refuses nothing. */
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
+    /** A data source without a timeout of its own keeps a thread for each login that gets no response. */
+    private static final int MAX_PENDING_LOGINS = 256;
+
+    private final Semaphore logins = new Semaphore(MAX_PENDING_LOGINS);
+    private final ThreadFactory threads = DetachedThreads.factory("inlay-postgres-login");
     private final String address;
-    private final List<Host> hosts;
+    private final Hosts hosts;
+    private final Duration loginTimeout;
     private final Map<String, String> sessionSettings;
 
     /** The host that was the primary last. */
@@ -36,25 +45,26 @@ final class PostgresConnector implements Connector {
 
     private volatile boolean isPooled;
 
+    private volatile Baseline baseline = Baseline.NONE;
+
+    /** The servers with the settings of this moment. May block. */
+    interface Hosts {
+        List<Host> current() throws SQLException;
+    }
+
     /**
      * A server, with the driver's properties for it.
      *
      * @param address for messages
      * @param pooled connect without what outlasts a transaction: prepared statements and settings
      */
-    record Host(String address, String url, Properties direct, Properties pooled) {
-
-        /** The properties contain the password. */
-        @Override
-        public String toString() {
-            return address;
-        }
-    }
+    record Host(String address, Login direct, Login pooled) {}
 
     /** @param sessionSettings for connections without a pooler */
-    PostgresConnector(String address, List<Host> hosts, Map<String, String> sessionSettings) {
+    PostgresConnector(String address, Hosts hosts, Duration loginTimeout, Map<String, String> sessionSettings) {
         this.address = address;
         this.hosts = hosts;
+        this.loginTimeout = loginTimeout;
         this.sessionSettings = sessionSettings;
     }
 
@@ -68,73 +78,100 @@ final class PostgresConnector implements Connector {
         return isPooled;
     }
 
-    @Override
-    public Session open() throws SQLException {
-        List<Host> order = new ArrayList<>(hosts);
-        Collections.rotate(order, -first);
-        CompletableFuture<Session> winner = new CompletableFuture<>();
-        List<DatabaseException> failures = new CopyOnWriteArrayList<>();
-        if (order.size() == 1) {
-            attempt(order.get(0), winner, failures);
-        } else {
-            connectWithHedging(order, winner, failures);
-        }
-        Session session = winner.getNow(null);
-        if (session == null) {
-            throw new SQLException(DatabaseException.ofAll(failures));
-        }
-        return session;
+    /** That of the latest connection. */
+    Baseline baseline() {
+        return baseline;
     }
 
-    /** Returns when one host has accepted, or all have failed. */
-    private void connectWithHedging(
-            List<Host> order, CompletableFuture<Session> winner, List<DatabaseException> failures) {
-        List<CompletableFuture<Void>> attempts = new ArrayList<>();
-        for (Host host : order) {
-            if (!winner.isDone()) {
-                CompletableFuture<Void> attempt = CompletableFuture.runAsync(
-                        () -> attempt(host, winner, failures), Schedulers.boundedElastic()::schedule);
-                attempts.add(attempt);
-                CompletableFuture.anyOf(winner, attempt)
-                        .completeOnTimeout(host, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)
-                        .join();
+    /** Whether a new connection would log in as another user, as with the short-lived users of Vault. Blocks. */
+    boolean hasFormerUser(Session session) throws SQLException {
+        Login login = hosts.current().get(0).direct();
+        String user = login.properties().getProperty("user");
+        // A user in the URL takes precedence.
+        return user != null
+                && !login.url().matches(".*[?&]user=.*")
+                && !user.equals(session.connection().getMetaData().getUserName());
+    }
+
+    @Override
+    public Session open() throws SQLException {
+        List<Host> current = hosts.current();
+        CompletableFuture<Session> winner = new CompletableFuture<>();
+        List<DatabaseException> failures = new CopyOnWriteArrayList<>();
+        connectWithHedging(current, winner, failures);
+        // A login that succeeds later closes its connection.
+        if (winner.cancel(false)) {
+            if (failures.size() < current.size()) {
+                failures.add(DatabaseException.of(
+                        address,
+                        new SQLTimeoutException(
+                                "no response to the login within " + Durations.format(loginTimeout), "08001")));
             }
+            throw new SQLException(DatabaseException.ofAll(failures));
+        }
+        return Objects.requireNonNull(winner.getNow(null));
+    }
+
+    /** Returns when one host has accepted, or all have failed or timed out. */
+    private void connectWithHedging(
+            List<Host> current, CompletableFuture<Session> winner, List<DatabaseException> failures) {
+        List<CompletableFuture<Void>> attempts = new ArrayList<>();
+        int start = first;
+        for (int i = 0; i < current.size() && !winner.isDone() && logins.tryAcquire(); i++) {
+            int index = (start + i) % current.size();
+            CompletableFuture<Void> attempt = CompletableFuture.runAsync(
+                    () -> attempt(current.get(index), index, winner, failures),
+                    task -> threads.newThread(task).start());
+            attempts.add(attempt);
+            CompletableFuture.anyOf(winner, attempt)
+                    .completeOnTimeout(address, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
         }
         CompletableFuture.anyOf(winner, CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new)))
+                .completeOnTimeout(address, loginTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 
-    private void attempt(Host host, CompletableFuture<Session> winner, List<DatabaseException> failures) {
+    private void attempt(Host host, int index, CompletableFuture<Session> winner, List<DatabaseException> failures) {
         try {
             Session session = open(host);
             if (winner.complete(session)) {
-                first = hosts.indexOf(host);
+                first = index;
             } else {
                 session.close();
             }
         } catch (SQLException | RuntimeException e) {
             failures.add(DatabaseException.of(host.address(), e));
+        } finally {
+            logins.release();
         }
     }
 
     private Session open(Host host) throws SQLException {
-        Session direct = isPooled ? null : openDirect(host);
+        Session direct = isPooled ? null : openDirect(host.direct());
         if (direct != null) {
             return direct;
         }
         isPooled = true;
-        return Objects.requireNonNull(open(host.url(), host.pooled(), PostgresProbes::checkWritable));
+        return Objects.requireNonNull(open(host.pooled(), session -> {
+            PostgresProbes.checkWritable(session);
+            baseline = Baseline.behindPooler(session, host.pooled().initSql());
+            return session;
+        }));
     }
 
     /** Null if the host is a pooler. */
-    private @Nullable Session openDirect(Host host) throws SQLException {
+    private @Nullable Session openDirect(Login login) throws SQLException {
         try {
-            return open(host.url(), host.direct(), session -> {
+            return open(login, session -> {
                 if (PostgresProbes.isPooled(session, JdbcDriver.get().backendPid(session.connection()))) {
                     return null;
                 }
+                PostgresProbes.checkWritable(session);
+                PostgresProcessLimit.identify(session);
+                baseline = Baseline.initialize(session, login.initSql());
                 session.execute(ServerSettings.statement(sessionSettings, false));
-                return PostgresProbes.checkWritable(session);
+                return session;
             });
         } catch (SQLException e) {
             if (String.valueOf(e.getMessage()).contains("unsupported startup parameter")) {
@@ -145,17 +182,23 @@ final class PostgresConnector implements Connector {
     }
 
     /** Null if {@code prepare} returns that. */
-    private static @Nullable Session open(String url, Properties properties, Work<Session> prepare)
-            throws SQLException {
-        // DriverManager does not see the drivers of a child class loader, so it is only asked for the application's
-        // wrappers.
-        Connection connection = JdbcDriver.get().connect(url, properties);
-        Session session = new Session(connection == null ? DriverManager.getConnection(url, properties) : connection);
+    private @Nullable Session open(Login login, Work<Session> prepare) throws SQLException {
+        Session session = new Session(login.opener().open(login.url(), login.properties()));
         Session prepared = null;
         try {
+            if (session.connection().getNetworkTimeout() == 0) {
+                session.limitResponseTime(loginTimeout);
+            }
+            JdbcDriver.get()
+                    .configure(
+                            session.connection(),
+                            Integer.parseInt(login.properties().getProperty("prepareThreshold", "0")));
+            if (JdbcDriver.get().mergesInserts(session.connection())) {
+                session.sendInsertsSingly();
+            }
             if (prepare.run(session) != null) {
                 // The timeout was for the login. Calls have their own.
-                session.connection().setNetworkTimeout(Runnable::run, 0);
+                session.limitResponseTime(Duration.ZERO);
                 prepared = session;
             }
             return prepared;
@@ -168,7 +211,10 @@ final class PostgresConnector implements Connector {
 
     @Override
     public Fault classify(SQLException error) {
-        return DatabaseException.of(address, error).fault();
+        // As after a failover, all connections are replaced and the work is repeated.
+        return error instanceof SessionSettings.FormerUserException
+                ? Fault.READ_ONLY
+                : DatabaseException.of(address, error).fault();
     }
 
     @Override

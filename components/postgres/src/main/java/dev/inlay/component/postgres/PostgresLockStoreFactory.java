@@ -3,12 +3,26 @@ package dev.inlay.component.postgres;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.lock.LockStore;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates {@code lock.postgresql}: locks in a table. Dapr has no such type. */
 public final class PostgresLockStoreFactory implements ComponentFactory {
+
+    private final Servers servers;
+
+    /** Creates components whose metadata names their server. */
+    public PostgresLockStoreFactory() {
+        this.servers = Servers.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    PostgresLockStoreFactory(Supplier<ApplicationDatabase> application) {
+        this.servers = new Servers(application);
+    }
 
     @Override
     public String type() {
@@ -17,14 +31,13 @@ public final class PostgresLockStoreFactory implements ComponentFactory {
 
     @Override
     public List<MetadataField> fields() {
-        return Stream.concat(PostgresMetadata.fields().stream(), Stream.of(TablePrefix.FIELD))
+        return Stream.concat(Servers.fields().stream(), Stream.of(TablePrefix.FIELD))
                 .toList();
     }
 
     @Override
     public LockStore create(ComponentContext context) {
         String table = TablePrefix.of(context.metadata(), "locks", "locks_version") + "locks";
-        return new PostgresLockStore(
-                PostgresMetadata.of(context.metadata()).sharedServer(context), table, context.time());
+        return new PostgresLockStore(servers.shared(context, table + "_version"), table, context.time());
     }
 }

@@ -6,14 +6,18 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
 import dev.inlay.component.postgres.internal.JdbcDriver;
 import dev.inlay.internal.sql.ConnectionPool;
+import dev.inlay.internal.sql.ConnectionSource;
+import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection fields that all of Dapr's PostgreSQL components have. Each replaces the same setting of the connection string.
@@ -36,6 +40,7 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
     private static final int SHARED_CONNECTIONS = 4;
 
     private static final int BINDING_CONNECTIONS = 8;
+    private static final Duration MIN_LOGIN_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(5);
 
     static List<MetadataField> fields() {
@@ -59,7 +64,11 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
 
     /** @throws InvalidComponentException if there is no server, or if the connection string cannot be read */
     static PostgresMetadata of(ComponentMetadata metadata) {
-        String connectionString = metadata.find("connectionString");
+        return of(metadata, metadata.find("connectionString"));
+    }
+
+    /** The same with a connection string from elsewhere. */
+    static PostgresMetadata of(ComponentMetadata metadata, @Nullable String connectionString) {
         Map<String, String> settings =
                 new HashMap<>(connectionString == null ? Map.of() : ConnectionString.parse(connectionString));
         String hostAddress = settings.getOrDefault("hostaddr", "");
@@ -102,17 +111,38 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
     /**
      * The server, in a pool that the runtime's other components share if they connect in the same way.
      *
+     * @param current the settings for each new connection, whose password may have been rotated
      * @throws InvalidComponentException if a setting has no valid value
      */
-    Server sharedServer(ComponentContext context) {
-        return server(context.time(), () -> {
-            SharedPools.Key key = new SharedPools.Key(settings, maxConnections(), maxIdleTime(), isCaching());
-            DriverProperties driver = new DriverProperties(settings, user(), connectTimeout(), isCaching(), 0, false);
-            // Conditions rely on seeing the latest version of a locked row. At a stricter level, contention would be an
-            // error.
-            Map<String, String> ofSessions = Map.of("default_transaction_isolation", "read committed");
-            return SharedPools.acquire(context.app(), key, () -> pool(driver, ofSessions, key.size(), context.time()));
+    Server sharedServer(ComponentContext context, Supplier<PostgresMetadata> current) {
+        return server(context.time(), TableLocation.OF_SESSION, () -> {
+            List<PostgresConnector.Host> initial = sharedHosts();
+            return sharedPool(context, address(), () -> {
+                PostgresMetadata now = current.get();
+                return now.settings.equals(settings) ? initial : now.sharedHosts();
+            });
         });
+    }
+
+    /** The same with the application's connections. The settings are then empty, so these components share a pool only with each other. */
+    Server sharedServer(ComponentContext context, ConnectionSource source, TableLocation location) {
+        return server(
+                context.time(),
+                location,
+                () -> sharedPool(
+                        context, source.address(), new ApplicationHosts(source, connectTimeout(), isCaching())));
+    }
+
+    private List<PostgresConnector.Host> sharedHosts() {
+        return new DriverProperties(settings, user(), connectTimeout(), isCaching(), 0, false).hosts(address());
+    }
+
+    private SharedPools.Share sharedPool(ComponentContext context, String address, PostgresConnector.Hosts hosts) {
+        SharedPools.Key key = new SharedPools.Key(settings, maxConnections(), maxIdleTime(), isCaching());
+        // Conditions rely on seeing the latest version of a locked row. At a stricter level, contention is an error.
+        Map<String, String> ofSessions = Map.of("default_transaction_isolation", "read committed");
+        return SharedPools.acquire(
+                context.app(), key, () -> pool(address, hosts, ofSessions, key.size(), context.time()));
     }
 
     /**
@@ -123,30 +153,38 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
      * @throws InvalidComponentException if a setting has no valid value
      */
     Server exclusiveServer(long maxResultBytes, TimeSource time) {
-        return server(
-                time,
-                () -> pool(
-                        new DriverProperties(settings, user(), connectTimeout(), false, maxResultBytes, true),
-                        Map.of(),
-                        maxConnections(BINDING_CONNECTIONS),
-                        time));
+        return server(time, TableLocation.OF_SESSION, () -> {
+            List<PostgresConnector.Host> hosts = new DriverProperties(
+                            settings, user(), connectTimeout(), false, maxResultBytes, true)
+                    .hosts(address());
+            return pool(address(), () -> hosts, Map.of(), maxConnections(BINDING_CONNECTIONS), time);
+        });
     }
 
-    private Server server(TimeSource time, Supplier<SharedPools.Share> pool) {
+    private Server server(TimeSource time, TableLocation location, Supplier<SharedPools.Share> pool) {
         ServerSettings ofUser = ServerSettings.of(ConnectionParameters.ofTheServer(settings));
         Duration timeout = timeout();
         try {
-            return new Server(pool.get(), ofUser.settable(), user(), timeout, time.uncontrolled());
+            return new Server(pool.get(), ofUser.settable(), location, timeout, time.uncontrolled());
         } catch (IllegalArgumentException e) {
             throw new InvalidComponentException(
                     "the connection to PostgreSQL has an invalid setting: " + e.getMessage());
         }
     }
 
-    private SharedPools.Share pool(DriverProperties driver, Map<String, String> ofSessions, int size, TimeSource time) {
-        PostgresConnector connector = new PostgresConnector(address(), driver.hosts(address()), ofSessions);
+    private SharedPools.Share pool(
+            String address, PostgresConnector.Hosts hosts, Map<String, String> ofSessions, int size, TimeSource time) {
+        // The driver applies the connect timeout to each response. The whole login can take longer on a busy machine.
+        Duration loginTimeout = Collections.max(List.of(connectTimeout(), MIN_LOGIN_TIMEOUT));
+        PostgresConnector connector = new PostgresConnector(address, hosts, loginTimeout, ofSessions);
         return SharedPools.Share.exclusive(
-                connector, new ConnectionPool("inlay-postgres", connector, size, maxIdleTime(), time));
+                connector,
+                new ConnectionPool(
+                        "inlay-postgres",
+                        new PostgresProcessLimit(connector, size, timeout(), time),
+                        size,
+                        maxIdleTime(),
+                        time));
     }
 
     int maxConnections() {

@@ -6,11 +6,13 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ApplicationDatabase;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +21,18 @@ import org.slf4j.LoggerFactory;
 public final class PostgresStateStoreFactory implements ComponentFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresStateStoreFactory.class);
+
+    private final Servers servers;
+
+    /** Creates components whose metadata names their server. */
+    public PostgresStateStoreFactory() {
+        this.servers = Servers.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    PostgresStateStoreFactory(Supplier<ApplicationDatabase> application) {
+        this.servers = new Servers(application);
+    }
 
     @Override
     public String type() {
@@ -33,7 +47,7 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
     @Override
     public List<MetadataField> fields() {
         return Stream.concat(
-                        PostgresMetadata.fields().stream(),
+                        Servers.fields().stream(),
                         Stream.of(
                                 MetadataField.string("tableName"),
                                 MetadataField.string("tablePrefix"),
@@ -66,8 +80,7 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
             Identifiers.checkDistinct(own, name(metadata, own, "", "state"), List.of("", "state"));
         }
         Duration cleanupInterval = metadata.duration("cleanupInterval", Duration.ofHours(1));
-        return new PostgresStateStore(
-                context, PostgresMetadata.of(metadata).sharedServer(context), table, cleanupInterval);
+        return new PostgresStateStore(context, servers.shared(context, metadataName), table, cleanupInterval);
     }
 
     /** It becomes a part of statements, with the suffix. */

@@ -5,6 +5,7 @@ import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.SessionSetup;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
@@ -23,7 +24,7 @@ final class Server {
 
     private final SharedPools.Share share;
     private final Map<String, String> ofUser;
-    private final String user;
+    private final TableLocation location;
     private final Duration timeout;
     private final TimeSource time;
     private final Database unchanged;
@@ -32,10 +33,15 @@ final class Server {
      * @param ofUser the server's settings in the connection string
      * @param timeout for each call
      */
-    Server(SharedPools.Share share, Map<String, String> ofUser, String user, Duration timeout, TimeSource time) {
+    Server(
+            SharedPools.Share share,
+            Map<String, String> ofUser,
+            TableLocation location,
+            Duration timeout,
+            TimeSource time) {
         this.share = share;
         this.ofUser = ofUser;
-        this.user = user;
+        this.location = location;
         this.timeout = timeout;
         this.time = time;
         this.unchanged = new Database(share.pool(), SessionSetup.NONE, timeout);
@@ -43,13 +49,18 @@ final class Server {
 
     /** For statements that need these settings of the server. */
     Database database(Map<String, String> settings) {
-        return new Database(share.pool(), new SessionSettings(share.connector(), ofUser, settings), timeout);
+        return new Database(share.pool(), new SessionSettings(share.connector(), ofUser, location, settings), timeout);
     }
 
     /** The same on one more connection, which no other work can occupy. The caller closes its pool. */
     Database reserve(Map<String, String> settings) {
-        ConnectionPool reserved = new ConnectionPool("inlay-postgres-lease", share.connector(), 1, Duration.ZERO, time);
-        return new Database(reserved, new SessionSettings(share.connector(), ofUser, settings), timeout);
+        ConnectionPool reserved = new ConnectionPool(
+                "inlay-postgres-lease",
+                new PostgresProcessLimit(share.connector(), 1, timeout, time),
+                1,
+                Duration.ZERO,
+                time);
+        return new Database(reserved, new SessionSettings(share.connector(), ofUser, location, settings), timeout);
     }
 
     /** @param database one of this server, with the {@linkplain LockWaits#LOCK_TIMEOUT lock timeout} */
@@ -100,7 +111,9 @@ final class Server {
     Mono<Void> migrate(SqlFormat format, List<String> locks, String tables) {
         SqlDialect dialect = new SqlDialect(
                 DIALECT.countTables(),
-                Stream.concat(DIALECT.begin().stream(), locks.stream()).toList());
+                Stream.of(DIALECT.begin(), List.of(FormerTables.createMarked(format.mark())), locks)
+                        .flatMap(List::stream)
+                        .toList());
         Database database = database(Map.of());
         Mono<Void> migration = database.run(0, session -> {
             new BlockingMigrator(session.connection(), dialect, format).migrate();
@@ -108,15 +121,17 @@ final class Server {
         });
         return database.read(session -> new BlockingMigrator(session.connection(), dialect, format).version())
                 .filter(found -> found < format.version())
-                .flatMap(found -> migration.onErrorMap(
+                .flatMap(found -> migration.onErrorResume(
                         DatabaseException.class,
                         error -> error.has(DatabaseException.NO_RIGHT)
-                                ? error.withAdvice(advice(format.statementsAfter(found), tables))
-                                : error))
+                                ? database.queryFirst("select current_user", row -> row.require(0, String.class))
+                                        .flatMap(user -> Mono.error(
+                                                error.withAdvice(advice(format.statementsAfter(found), tables, user))))
+                                : Mono.error(error)))
                 .onErrorMap(NewerFormatException.class, newer -> DatabaseException.of(address(), newer));
     }
 
-    private String advice(List<String> statements, String tables) {
+    private static String advice(List<String> statements, String tables, String user) {
         return "expected: the right to create tables, or that an administrator executes these statements:\n"
                 + String.join(";\n", statements) + ";\ngrant select, insert, update, delete on " + tables + " to \""
                 + user + "\";\n";

@@ -34,14 +34,20 @@ final class SessionReset {
      */
     static <T> @Nullable T behindPooler(Session session, String ownSettings, Work<T> work) throws SQLException {
         return session.transaction(open -> {
-            Map<String, String> former = new LinkedHashMap<>();
-            open.query(SESSION_SETTINGS, row -> Map.entry(row.require(0, String.class), row.require(1, String.class)))
-                    .forEach(setting -> former.put(setting.getKey(), setting.getValue()));
+            Map<String, String> former = settingsOf(open);
             open.execute(ownSettings);
             T result = work.run(open);
             open.execute(BEFORE_COMMIT + "; " + ServerSettings.statement(former, false));
             return result;
         });
+    }
+
+    /** What statements have set in the session, in an order in which it can be set again. Modifiable. */
+    static Map<String, String> settingsOf(Session session) throws SQLException {
+        Map<String, String> settings = new LinkedHashMap<>();
+        session.query(SESSION_SETTINGS, row -> Map.entry(row.require(0, String.class), row.require(1, String.class)))
+                .forEach(setting -> settings.put(setting.getKey(), setting.getValue()));
+        return settings;
     }
 
     /** Does the work, and resets the session. Fails if the work has left a transaction open, which is rolled back. */

@@ -1,14 +1,20 @@
 package dev.inlay.component.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.component.Component;
+import dev.inlay.internal.sql.ConnectionSource.Login;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -37,5 +43,39 @@ class ConnectorTests {
                 Calls.await(store.close());
             }
         }
+    }
+
+    @Test
+    void aDataSourceWithoutATimeoutHoldsUpNoLaterLogin() {
+        CompletableFuture<Void> response = new CompletableFuture<>();
+        Login silent = new Login(
+                "",
+                new Properties(),
+                (url, properties) -> {
+                    response.join();
+                    throw new SQLException("refused");
+                },
+                List.of());
+        PostgresConnector connector = new PostgresConnector(
+                "db", () -> List.of(new PostgresConnector.Host("db", silent, silent)), Duration.ofMillis(1), Map.of());
+
+        try {
+            assertThatThrownBy(connector::open).hasMessageContaining("no response to the login");
+        } finally {
+            response.complete(null);
+        }
+    }
+
+    @Test
+    void theWrapperOfAwsGetsItsTimeoutsInMilliseconds() {
+        Map<String, String> settings = ConnectionString.parse("jdbc:aws-wrapper:postgresql://db/shop?socketTimeout=5");
+
+        Login login = new DriverProperties(settings, "shop", Duration.ofSeconds(20), true, 0, false)
+                .hosts("db")
+                .get(0)
+                .direct();
+
+        assertThat(login.url()).isEqualTo("jdbc:aws-wrapper:postgresql://db:5432/shop");
+        assertThat(login.properties()).containsEntry("connectTimeout", "20000").containsEntry("socketTimeout", "20000");
     }
 }

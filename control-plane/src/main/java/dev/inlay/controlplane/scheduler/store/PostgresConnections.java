@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.Session;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -31,6 +32,7 @@ final class PostgresConnections {
             if (!PostgresProbes.isPooled(session, backend)) {
                 // The table is often almost empty, and a plan cached then would read a whole backlog for each job.
                 session.execute("set enable_seqscan = off; set jit = off");
+                PostgresProcessLimit.identify(session);
                 return session;
             }
         } catch (SQLException | RuntimeException e) {

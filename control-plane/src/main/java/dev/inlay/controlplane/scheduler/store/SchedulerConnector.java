@@ -2,8 +2,10 @@ package dev.inlay.controlplane.scheduler.store;
 
 import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.internal.sql.Connector;
+import dev.inlay.internal.sql.Connector.Fault;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.PostgresProbes;
+import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SessionSetup;
 import dev.inlay.jni.internal.SqliteLibrary;
@@ -16,6 +18,8 @@ import java.util.Properties;
 
 /** Opens connections to the scheduler's database, and creates or migrates its tables. */
 final class SchedulerConnector implements Connector {
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(20);
 
     private final String url;
     private final Dialect dialect;
@@ -35,8 +39,11 @@ final class SchedulerConnector implements Connector {
 
     /** A new pool. Its calls have no timeout but that of the driver, which the URL can set. */
     Database pool(String name, int size) {
+        Connector limited = dialect == Dialect.POSTGRESQL
+                ? new PostgresProcessLimit(this, size, PROBE_TIMEOUT, TimeSource.system())
+                : this;
         return new Database(
-                new ConnectionPool(name, this, size, Duration.ZERO, TimeSource.system()),
+                new ConnectionPool(name, limited, size, Duration.ZERO, TimeSource.system()),
                 SessionSetup.NONE,
                 Duration.ZERO);
     }

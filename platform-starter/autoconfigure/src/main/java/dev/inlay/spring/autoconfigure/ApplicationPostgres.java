@@ -1,6 +1,11 @@
 package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.sql.ApplicationDatabase;
+import dev.inlay.internal.sql.ConnectionSource;
+import dev.inlay.internal.sql.PostgresUrl;
+import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.Option;
 import java.lang.reflect.Method;
@@ -12,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
@@ -20,20 +26,29 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the application's PostgreSQL: that of JDBC, otherwise that of R2DBC, each from its connection details or its properties. Spring
- * Boot's types for them have another name in each generation, and may be absent.
+ * Finds the application's PostgreSQL: that of the qualified {@code DataSource}; or else the one that the connection details or properties
+ * of JDBC or R2DBC name; or else that of a hand-made {@code DataSource}. Spring Boot's types for connection details have another name in
+ * each generation, and may be absent.
  */
-final class ApplicationPostgres {
+final class ApplicationPostgres implements ApplicationDatabase {
 
     private final Binder binder;
     private final @Nullable Object jdbc;
     private final @Nullable Object r2dbc;
+    private @Nullable ConnectionSource source;
+    private @Nullable RuntimeException problem;
 
     /** Gets the beans at once: components are created on threads that must not wait for the application context. */
     ApplicationPostgres(ApplicationContext context) {
         binder = Binder.get(context.getEnvironment());
         jdbc = details(context, "jdbc", "JdbcConnectionDetails");
         r2dbc = details(context, "r2dbc", "R2dbcConnectionDetails");
+        try {
+            source = choose(new DataSourceBeans(context));
+        } catch (InvalidComponentException | BeansException e) {
+            // Only a component that names no server fails for it.
+            problem = e;
+        }
     }
 
     /** From properties only, before there are beans. */
@@ -61,16 +76,33 @@ final class ApplicationPostgres {
                 : List.of();
     }
 
-    /** @throws InvalidComponentException if the application has no PostgreSQL, or a setting that the component cannot honour */
-    String connectionString() {
-        String found = findConnectionString();
-        if (found == null) {
-            throw new InvalidComponentException(
-                    "metadata field 'connectionString' is missing, and the application has no"
-                            + " PostgreSQL (expected: that field, spring.datasource.url as jdbc:postgresql://<host>/<database>, or"
-                            + " spring.r2dbc.url)");
+    @Override
+    public @Nullable ConnectionSource source() {
+        if (problem != null) {
+            throw new InvalidComponentException(ErrorMessages.of(problem), problem);
         }
-        return found;
+        return source;
+    }
+
+    private @Nullable ConnectionSource choose(DataSourceBeans beans) {
+        ConnectionSource qualified = beans.qualified();
+        if (qualified != null) {
+            return qualified;
+        }
+        String url = jdbcUrl();
+        if (url != null) {
+            return beans.sameAs(url, ofJdbc("getUsername", "username", "username"));
+        }
+        return hasConnectionString() ? null : beans.ofPostgres();
+    }
+
+    @Override
+    public boolean hasConnectionString() {
+        try {
+            return connectionString() != null;
+        } catch (InvalidComponentException onlyForTheDriver) {
+            return false;
+        }
     }
 
     /** The beginning of a JDBC URL of another kind, as {@code jdbc:mysql:}; null if there is none. The rest may contain a password. */
@@ -80,14 +112,15 @@ final class ApplicationPostgres {
         return scheme.lookingAt() ? scheme.group() : null;
     }
 
-    /** Null if the application has no PostgreSQL. */
-    @Nullable String findConnectionString() {
+    /** @throws InvalidComponentException for a setting that the components cannot honour */
+    @Override
+    public @Nullable String connectionString() {
         String url = jdbcUrl();
         return url == null ? ofR2dbc() : ofJdbc(url);
     }
 
-    /** Where the connection string comes from, for messages. */
-    String origin() {
+    @Override
+    public String origin() {
         if (jdbcUrl() == null) {
             return r2dbc == null ? "spring.r2dbc.url" : "the application's R2dbcConnectionDetails";
         }
@@ -104,7 +137,7 @@ final class ApplicationPostgres {
 
     private @Nullable String ofR2dbc() {
         ConnectionFactoryOptions options = r2dbcOptions();
-        return options == null ? null : PostgresUrl.ofR2dbc(options);
+        return options == null ? null : R2dbcUrl.connectionString(options);
     }
 
     private String ofJdbc(String url) {

@@ -10,6 +10,7 @@ import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.internal.sql.PostgresUrl;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import java.time.Duration;
@@ -86,10 +87,10 @@ final class ClusterConfigurer {
         if (DefaultConnectionFactory.SERVER_FIELDS.stream().anyMatch(this::hasField)) {
             return;
         }
-        ApplicationPostgres database = new ApplicationPostgres(context);
+        ApplicationPostgres database = context.getBean(ApplicationPostgres.class);
         String own = "inlay.cluster.metadata.connectionString as postgres://<user>:<password>@<host>/<database>.";
         try {
-            if (database.findConnectionString() != null) {
+            if (database.source() != null || database.connectionString() != null) {
                 return;
             }
         } catch (InvalidComponentException e) {
@@ -99,7 +100,7 @@ final class ClusterConfigurer {
         throw invalid(
                 other == null
                         ? "The application has no PostgreSQL. Set spring.datasource.url as jdbc:postgresql://<host>/<database>,"
-                                + " or spring.r2dbc.url, or " + own
+                                + " or spring.r2dbc.url, or declare a DataSource bean, or set " + own
                         : "The URL of the application's database begins with '" + other + "', not with "
                                 + PostgresUrl.JDBC + ". Use redis, or name a PostgreSQL in " + own);
     }

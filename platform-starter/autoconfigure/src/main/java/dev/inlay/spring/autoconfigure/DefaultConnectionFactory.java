@@ -3,18 +3,13 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.ComponentMetadata;
-import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import dev.inlay.component.internal.ConnectionStringException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Gives a PostgreSQL component a connection string if its metadata names no server.
+ * Finds the application's database before a PostgreSQL component is created, which uses it if its metadata names no server.
  *
  * @param database looks for the application's database once. An application without such a component is not searched: its connection
  *     details may depend on the runtime, as for a password from a secret store.
@@ -48,26 +43,6 @@ record DefaultConnectionFactory(ComponentFactory factory, Supplier<ApplicationPo
 
     @Override
     public Component create(ComponentContext context) {
-        if (SERVER_FIELDS.stream().anyMatch(field -> context.metadata().find(field) != null)) {
-            return factory.create(context);
-        }
-        Map<String, String> values = new HashMap<>(context.metadata().asMap());
-        values.put("connectionString", database.get().connectionString());
-        try {
-            return factory.create(new ComponentContext(
-                    context.name(),
-                    context.type(),
-                    context.version(),
-                    ComponentMetadata.of(fields(), values),
-                    context.app(),
-                    context.time(),
-                    context.json()));
-        } catch (InvalidComponentException e) {
-            // The user has written no connection string, and would look for one.
-            throw e.getCause() instanceof ConnectionStringException
-                    ? new InvalidComponentException(e.getMessage() + "; the connection string comes from "
-                            + database.get().origin())
-                    : e;
-        }
+        return factory.create(context);
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
+import dev.inlay.spring.internal.LateLookup;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for PostgreSQL components: one that names no server uses the application's database. That
@@ -36,6 +37,12 @@ public class InlayPostgresAutoConfiguration {
             "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer",
             "liquibase.integration.spring.SpringLiquibase",
             "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer");
+
+    @Bean
+    @Lazy
+    ApplicationPostgres inlayApplicationPostgres(ApplicationContext context) {
+        return new ApplicationPostgres(context);
+    }
 
     @Bean
     ComponentFactory inlayPostgresStateStoreFactory(ApplicationContext context, InlayProperties properties) {
@@ -72,13 +79,20 @@ public class InlayPostgresAutoConfiguration {
     }
 
     private static ComponentFactory withApplicationsDatabase(String factory, ApplicationContext context) {
-        return withDatabase(factory, context.getClassLoader(), () -> new ApplicationPostgres(context));
+        return withDatabase(factory, context.getClassLoader(), () -> context.getBean(ApplicationPostgres.class));
     }
 
     static ComponentFactory withDatabase(
             String factory, @Nullable ClassLoader classes, Supplier<ApplicationPostgres> database) {
         Class<?> type = ClassUtils.resolveClassName(factory, classes);
-        return new DefaultConnectionFactory(
-                BeanUtils.instantiateClass(type, ComponentFactory.class), SingletonSupplier.of(database));
+        Supplier<ApplicationPostgres> once = new LateLookup<>(database);
+        try {
+            return new DefaultConnectionFactory(
+                    (ComponentFactory) BeanUtils.instantiateClass(type.getDeclaredConstructor(Supplier.class), once),
+                    once);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(
+                    "inlay-component-postgres is older than the starter (expected: the same version)", e);
+        }
     }
 }

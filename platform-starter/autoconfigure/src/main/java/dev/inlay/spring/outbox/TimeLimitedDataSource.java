@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -50,8 +51,22 @@ final class TimeLimitedDataSource extends DelegatingDataSource {
                         }
                         removeLimit(connection, previous);
                     }
-                    return call(connection, method, arguments);
+                    Object result = call(connection, method, arguments);
+                    if (result instanceof Statement statement) {
+                        cancelInTime(statement, connection);
+                    }
+                    return result;
                 });
+    }
+
+    /**
+     * A process of PostgreSQL that waits for a lock outlives its connection, and the pool would open another one after each timeout.
+     * Other databases end such a wait themselves, and H2 would keep the limit for the application's statements.
+     */
+    private void cancelInTime(Statement statement, Connection connection) throws SQLException {
+        if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
+            statement.setQueryTimeout(timeoutMillis / 1_000 * 3 / 4);
+        }
     }
 
     /** Returns the previous limit. */

@@ -13,6 +13,9 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +88,27 @@ class FailoverTests {
                 assertThat(inbox.firstTime("before")).isFalse();
                 assertThat(inbox.firstTime("during")).isTrue();
             });
+        }
+    }
+
+    @Test
+    void statements_that_time_out_behind_a_lock_leave_no_server_processes() throws IOException, SQLException {
+        try (EmbeddedPostgres server =
+                        EmbeddedPostgres.builder().setPGStartupWait(LIMIT).start();
+                Connection holder = server.getPostgresDatabase().getConnection();
+                Statement statement = holder.createStatement();
+                JdbcDatabase database =
+                        new JdbcDatabase(server.getPostgresDatabase(), false, true, Duration.ofSeconds(6))) {
+            JdbcTemplate admin = new JdbcTemplate(server.getPostgresDatabase());
+            admin.execute("CREATE TABLE lease (id int)");
+            statement.execute("BEGIN; LOCK TABLE lease");
+
+            assertThatExceptionOfType(DataAccessException.class)
+                    .isThrownBy(
+                            () -> database.update("DELETE FROM lease", Map.of()).block(LIMIT));
+
+            assertThat(admin.queryForList("SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock'"))
+                    .isEmpty();
         }
     }
 

@@ -31,6 +31,16 @@ public interface JdbcDriver {
     /** Null if the URL is that of another driver. */
     @Nullable Connection connect(String url, Properties properties) throws SQLException;
 
+    /**
+     * Undoes what a data source may have chosen for the application's own statements.
+     *
+     * @param prepareThreshold the execution from which a statement stays prepared in the server; zero for never
+     */
+    void configure(Connection connection, int prepareThreshold) throws SQLException;
+
+    /** Whether it has {@code reWriteBatchedInserts}, which cannot be changed after the login. */
+    boolean mergesInserts(Connection connection) throws SQLException;
+
     /** The process id that the connection was told at the login. */
     int backendPid(Connection connection) throws SQLException;
 

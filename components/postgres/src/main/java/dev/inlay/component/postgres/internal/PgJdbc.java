@@ -11,8 +11,11 @@ import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.postgresql.PGProperty;
+import org.postgresql.core.BaseConnection;
 import org.postgresql.core.Parser;
+import org.postgresql.jdbc.AutoSave;
 import org.postgresql.jdbc.PgResultSet;
+import org.postgresql.jdbc.PreferQueryMode;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
@@ -40,6 +43,29 @@ public final class PgJdbc implements JdbcDriver {
     @Override
     public @Nullable Connection connect(String url, Properties properties) throws SQLException {
         return new Driver().connect(url, properties);
+    }
+
+    @Override
+    public void configure(Connection connection, int prepareThreshold) throws SQLException {
+        connection.setAutoCommit(true);
+        // A wrapper may switch servers for this call.
+        if (connection.isReadOnly()) {
+            connection.setReadOnly(false);
+        }
+        PGConnection own = connection.unwrap(PGConnection.class);
+        own.setPrepareThreshold(prepareThreshold);
+        own.setAutosave(AutoSave.NEVER);
+        if (own.getPreferQueryMode() != PreferQueryMode.EXTENDED_FOR_PREPARED) {
+            connection
+                    .unwrap(BaseConnection.class)
+                    .getQueryExecutor()
+                    .setPreferQueryMode(PreferQueryMode.EXTENDED_FOR_PREPARED);
+        }
+    }
+
+    @Override
+    public boolean mergesInserts(Connection connection) throws SQLException {
+        return connection.unwrap(BaseConnection.class).getQueryExecutor().isReWriteBatchedInsertsEnabled();
     }
 
     @Override

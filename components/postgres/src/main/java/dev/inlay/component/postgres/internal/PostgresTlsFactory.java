@@ -15,12 +15,17 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * TLS with the parameters and files of libpq. The driver's own factory reads few formats of keys, and does not know the JVM's
@@ -81,6 +86,8 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
         }
         if (!properties.getProperty("sslmode", "verify-full").startsWith("verify")) {
             builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+        } else if (!properties.containsKey("sslrootcert") && Files.isReadable(defaultRootFile())) {
+            builder.trustManager(defaultRoots());
         }
         if (properties.containsKey("sslcert") && properties.containsKey("sslkey")) {
             String key = text(properties, "sslkey");
@@ -93,6 +100,29 @@ public final class PostgresTlsFactory extends SSLSocketFactory {
             }
         }
         return builder;
+    }
+
+    /** Where libpq and the JDBC driver look. */
+    private static Path defaultRootFile() {
+        String ofWindows = System.getenv("APPDATA");
+        return ofWindows != null && System.getProperty("os.name").startsWith("Windows")
+                ? Path.of(ofWindows, "postgresql", "root.crt")
+                : Path.of(System.getProperty("user.home"), ".postgresql", "root.crt");
+    }
+
+    /** Those of the JVM as well, on which a connection string without {@code sslrootcert} may rely. */
+    private static List<X509Certificate> defaultRoots() {
+        try {
+            List<X509Certificate> roots =
+                    new ArrayList<>(Pem.certificates(TextFiles.decodeLeniently(Files.readAllBytes(defaultRootFile()))));
+            TrustManagerFactory ofJvm = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            ofJvm.init((KeyStore) null);
+            roots.addAll(List.of(((X509TrustManager) ofJvm.getTrustManagers()[0]).getAcceptedIssuers()));
+            return roots;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(
+                    "the default root certificates cannot be read: " + ErrorMessages.of(e), e);
+        }
     }
 
     private static List<X509Certificate> certificates(Properties properties, String parameter) {

@@ -1,19 +1,17 @@
-package dev.inlay.spring.autoconfigure;
+package dev.inlay.internal.sql;
 
 import dev.inlay.component.InvalidComponentException;
-import io.r2dbc.spi.ConnectionFactoryOptions;
-import io.r2dbc.spi.Option;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * protects the connection is kept or refused. A JDBC URL that needs classes of the application keeps all its settings, since those
  * classes may read any.
  */
-final class PostgresUrl {
+public final class PostgresUrl {
 
-    static final String JDBC = "jdbc:postgresql:";
+    public static final String JDBC = "jdbc:postgresql:";
 
     /** The URL of a driver that wraps PostgreSQL's, as {@code jdbc:aws-wrapper:postgresql://}. Testcontainers' has no address. */
     private static final Pattern WRAPPER = Pattern.compile("jdbc:(?!tc:)[\\w-]+:postgresql:(?=//)");
@@ -69,12 +67,12 @@ final class PostgresUrl {
 
     private PostgresUrl() {}
 
-    static boolean isOfWrapper(String jdbcUrl) {
+    public static boolean isOfWrapper(String jdbcUrl) {
         return WRAPPER.matcher(jdbcUrl).lookingAt();
     }
 
     /** @param defaults for what the URL does not have */
-    static String ofJdbc(String url, Map<String, String> defaults) {
+    public static String ofJdbc(String url, Map<String, String> defaults) {
         Matcher wrapper = WRAPPER.matcher(url);
         String scheme = wrapper.lookingAt() ? wrapper.group() : JDBC;
         String[] parts = url.substring(scheme.length()).split("\\?", 2);
@@ -105,43 +103,22 @@ final class PostgresUrl {
         return of(address[0].isEmpty() ? "localhost" : address[0], settings, ofDriver);
     }
 
-    /** Null for another database. */
-    static @Nullable String ofR2dbc(ConnectionFactoryOptions options) {
-        Map<String, String> settings = new HashMap<>();
-        for (List<String> names :
-                List.of(List.copyOf(NAMES.keySet()), REFUSED, List.of("driver", "protocol", "host", "port", "ssl"))) {
-            for (String name : names) {
-                Object value = options.getValue(Option.valueOf(name));
-                put(settings, name, value == null ? null : text(value));
-            }
-        }
-        if (!(settings.get("driver") + ":" + settings.get("protocol")).contains("postgres")) {
-            return null;
-        }
-        settings.computeIfPresent(
-                "sslMode", (name, mode) -> mode.toLowerCase(Locale.ROOT).replace('_', '-'));
-        // This driver separates them by semicolons.
-        settings.computeIfPresent(
-                "options", (name, all) -> "-c " + all.replace(" ", "\\ ").replace(";", " -c "));
-        String port = settings.get("port");
-        return of(settings.getOrDefault("host", "localhost") + (port == null ? "" : ":" + port), settings, Map.of());
+    /** The settings that {@link #of(String, Map)} reads. */
+    public static List<String> settingNames() {
+        return Stream.concat(NAMES.keySet().stream(), REFUSED.stream()).toList();
     }
 
-    /** An option of R2DBC as a URL has it. */
-    private static String text(Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(each -> each.getKey() + "=" + each.getValue())
-                    .collect(Collectors.joining(";"));
-        }
-        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    /** @param settings by their names in either driver */
+    public static String of(String hosts, Map<String, String> settings) {
+        return of(hosts, settings, Map.of());
     }
 
     private static String of(String hosts, Map<String, String> settings, Map<String, String> ofDriver) {
         for (String name : REFUSED) {
             if (settings.containsKey(name)) {
-                throw new InvalidComponentException("the application's connection to PostgreSQL has the setting '"
-                        + name + "', which the component cannot use (expected: the metadata field 'connectionString')");
+                throw new InvalidComponentException(
+                        "the connection to PostgreSQL has the setting '" + name
+                                + "', which the component cannot use (expected: the metadata field 'connectionString' without it)");
             }
         }
         Map<String, String> translated = new TreeMap<>();
@@ -162,12 +139,11 @@ final class PostgresUrl {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException quotesTheValue) {
-            throw new InvalidComponentException(
-                    "the application's JDBC URL cannot be read (expected: %25 for each % in it)");
+            throw new InvalidComponentException("the JDBC URL cannot be read (expected: %25 for each % in it)");
         }
     }
 
-    static void put(Map<String, String> settings, String name, @Nullable String value) {
+    public static void put(Map<String, String> settings, String name, @Nullable String value) {
         if (value != null && !value.isEmpty()) {
             settings.put(name, value);
         }

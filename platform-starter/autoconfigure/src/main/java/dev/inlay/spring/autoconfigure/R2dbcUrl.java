@@ -1,0 +1,48 @@
+package dev.inlay.spring.autoconfigure;
+
+import dev.inlay.internal.sql.PostgresUrl;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import io.r2dbc.spi.Option;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the options of R2DBC to a connection string of libpq. */
+final class R2dbcUrl {
+    private R2dbcUrl() {}
+
+    /** Null for another database. */
+    static @Nullable String connectionString(ConnectionFactoryOptions options) {
+        Map<String, String> settings = new HashMap<>();
+        for (List<String> names :
+                List.of(PostgresUrl.settingNames(), List.of("driver", "protocol", "host", "port", "ssl"))) {
+            for (String name : names) {
+                Object value = options.getValue(Option.valueOf(name));
+                PostgresUrl.put(settings, name, value == null ? null : text(value));
+            }
+        }
+        if (!(settings.get("driver") + ":" + settings.get("protocol")).contains("postgres")) {
+            return null;
+        }
+        settings.computeIfPresent(
+                "sslMode", (name, mode) -> mode.toLowerCase(Locale.ROOT).replace('_', '-'));
+        // This driver separates them by semicolons.
+        settings.computeIfPresent(
+                "options", (name, all) -> "-c " + all.replace(" ", "\\ ").replace(";", " -c "));
+        String port = settings.get("port");
+        return PostgresUrl.of(settings.getOrDefault("host", "localhost") + (port == null ? "" : ":" + port), settings);
+    }
+
+    /** An option of R2DBC as a URL has it. */
+    private static String text(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(each -> each.getKey() + "=" + each.getValue())
+                    .collect(Collectors.joining(";"));
+        }
+        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+}

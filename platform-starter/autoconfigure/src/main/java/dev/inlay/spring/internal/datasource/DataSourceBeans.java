@@ -1,0 +1,140 @@
+package dev.inlay.spring.internal.datasource;
+
+import dev.inlay.component.InvalidComponentException;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.sql.ConnectionSource;
+import dev.inlay.spring.InlayDataSource;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+
+/** Chooses among the application's {@code DataSource} beans. Creates those that it looks at. */
+public final class DataSourceBeans {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataSourceBeans.class);
+    private static final String CURE =
+            "(cure: put @InlayDataSource on the one DataSource bean whose database Inlay is to use)";
+
+    private final ApplicationContext context;
+
+    /** The primary one is first. */
+    private final List<String> names;
+
+    public DataSourceBeans(ApplicationContext context) {
+        this.context = context;
+        this.names = Arrays.stream(
+                        BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, DataSource.class, false, false))
+                .filter(name -> !ScopedProxyUtils.isScopedTarget(name))
+                .sorted(Comparator.comparing(name -> !isPrimary(name)))
+                .toList();
+    }
+
+    private boolean isPrimary(String name) {
+        return context.getAutowireCapableBeanFactory() instanceof ConfigurableListableBeanFactory beans
+                && beans.containsBeanDefinition(name)
+                && beans.getBeanDefinition(name).isPrimary();
+    }
+
+    private boolean isQualified(String name) {
+        return Stream.of(name, ScopedProxyUtils.getTargetBeanName(name))
+                .anyMatch(each -> context.containsBean(each)
+                        && context.findAnnotationOnBean(each, InlayDataSource.class, false) != null);
+    }
+
+    /**
+     * The one with {@link InlayDataSource}; null if none has it.
+     *
+     * @throws InvalidComponentException if several have it, or if it is of another database
+     */
+    public @Nullable ConnectionSource qualified() {
+        BeanSource source = single(
+                names.stream().filter(this::isQualified).map(this::defaultOf).toList());
+        if (source != null && !source.mayBePostgres()) {
+            throw new InvalidComponentException("the DataSource '" + source.name()
+                    + "' has @InlayDataSource, but its URL is not one of PostgreSQL " + CURE);
+        }
+        return source == null ? null : source.prepared();
+    }
+
+    /**
+     * The primary one if it is of PostgreSQL, or else the only such one; null if there is none.
+     *
+     * @throws InvalidComponentException if there are several
+     */
+    public @Nullable ConnectionSource ofPostgres() {
+        BeanSource source = single(postgresAmong(names.stream().filter(this::isPrimary)));
+        if (source == null) {
+            source = single(postgresAmong(names.stream()));
+        }
+        return source == null ? null : source.prepared();
+    }
+
+    private List<BeanSource> postgresAmong(Stream<String> beans) {
+        return beans.map(this::defaultOf).filter(BeanSource::mayBePostgres).toList();
+    }
+
+    private static @Nullable BeanSource single(List<BeanSource> sources) {
+        if (sources.size() > 1) {
+            throw new InvalidComponentException("the application has several DataSource beans for Inlay: "
+                    + sources.stream().map(BeanSource::name).toList() + " " + CURE);
+        }
+        return sources.isEmpty() ? null : sources.get(0);
+    }
+
+    private BeanSource defaultOf(String name) {
+        try {
+            return new BeanSource(name, targetsOf(name).get(0));
+        } catch (BeansException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new InvalidComponentException(
+                    "the DataSource '" + name + "' has no default database: " + ErrorMessages.of(e) + " " + CURE, e);
+        }
+    }
+
+    /** The bean or routing target that logs in as the properties say; null if there is none. No other one may be used: the data is there. */
+    public @Nullable ConnectionSource sameAs(String url, @Nullable String user) {
+        Optional<BeanSource> same = names.stream()
+                .flatMap(name -> ifReadable(name, () -> targetsOf(name))
+                        .flatMap(List::stream)
+                        .flatMap(target -> ifReadable(name, () -> new BeanSource(name, target))))
+                .filter(source -> source.isSameAs(url, user))
+                .findFirst();
+        if (same.isEmpty() && !names.isEmpty()) {
+            LOG.warn(
+                    "Inlay connects to PostgreSQL with the properties spring.datasource.*, because it finds their URL and user in none of the DataSource beans {}."
+                            + " What only a bean has, such as a schema or a rotated password, does not apply {}",
+                    names,
+                    CURE);
+        }
+        return same.map(BeanSource::prepared).orElse(null);
+    }
+
+    /** A bean may depend on the runtime, and a router on a tenant. */
+    private static <T> Stream<T> ifReadable(String name, Supplier<T> read) {
+        try {
+            return Stream.of(read.get());
+        } catch (RuntimeException e) {
+            LOG.debug("The DataSource '{}' cannot be read", name, e);
+            return Stream.empty();
+        }
+    }
+
+    private List<Supplier<@Nullable DataSource>> targetsOf(String name) {
+        DataSource bean = context.getBean(name, DataSource.class);
+        DataSource inner = Wrappers.innermost(bean);
+        return Wrappers.isA(inner, Wrappers.ROUTER) ? SpringDataSources.targets(inner) : List.of(() -> bean);
+    }
+}

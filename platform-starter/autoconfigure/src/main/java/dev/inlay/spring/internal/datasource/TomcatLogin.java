@@ -1,0 +1,29 @@
+package dev.inlay.spring.internal.datasource;
+
+import dev.inlay.internal.sql.ConnectionSource.Login;
+import javax.sql.DataSource;
+import org.apache.tomcat.jdbc.pool.DataSourceProxy;
+import org.apache.tomcat.jdbc.pool.PoolConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/** How Tomcat's JDBC pool opens a connection. */
+final class TomcatLogin {
+    private TomcatLogin() {}
+
+    /** Null if the pool has neither a URL nor a plain data source, as with XA. */
+    static @Nullable Login of(DataSource source) {
+        PoolConfiguration pool = ((DataSourceProxy) source).getPoolProperties();
+        String password = pool.getPassword();
+        if (pool.getDataSource() instanceof DataSource inner) {
+            return Logins.ofUnpooled(inner, password == null ? null : pool.getUsername(), password)
+                    .then(pool.getInitSQL());
+        }
+        return pool.getDataSource() != null || pool.getUrl() == null
+                ? null
+                : Logins.ofDriver(
+                                pool.getDriverClassName(),
+                                pool.getUrl(),
+                                Logins.properties(pool.getDbProperties(), pool.getUsername(), password))
+                        .then(pool.getInitSQL());
+    }
+}

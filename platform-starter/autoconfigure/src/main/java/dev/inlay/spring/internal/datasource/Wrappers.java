@@ -1,0 +1,93 @@
+package dev.inlay.spring.internal.datasource;
+
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.util.ClassUtils;
+
+/** Looks through the proxies and decorators of a data source. */
+final class Wrappers {
+
+    static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
+
+    private static final Map<String, Class<?>> KNOWN = present(ROUTER, Logins.HIKARI, Logins.TOMCAT, Logins.DBCP);
+
+    static final boolean HAS_SPRING_JDBC = KNOWN.containsKey(ROUTER);
+
+    /** Wrappers may refer to each other. */
+    private static final int MAX_DEPTH = 16;
+
+    private Wrappers() {}
+
+    private static Map<String, Class<?>> present(String... names) {
+        Map<String, Class<?>> types = new LinkedHashMap<>();
+        ClassLoader loader = Wrappers.class.getClassLoader();
+        for (String name : names) {
+            if (ClassUtils.isPresent(name, loader)) {
+                types.put(name, ClassUtils.resolveClassName(name, loader));
+            }
+        }
+        return types;
+    }
+
+    static boolean isA(DataSource source, String knownType) {
+        Class<?> type = KNOWN.get(knownType);
+        return type != null && type.isInstance(source);
+    }
+
+    /** A pool, a router, or a data source that reveals no other. */
+    static DataSource innermost(DataSource source) {
+        return layers(source).reduce(source, (outer, inner) -> inner);
+    }
+
+    /** Whether the application or another library can change each connection on its way out of the pool. */
+    static boolean isDecorated(DataSource source) {
+        return layers(source)
+                .anyMatch(layer -> layer instanceof Advised
+                        || !layer.getClass()
+                                .getName()
+                                .matches("(org\\.springframework|com\\.zaxxer|org\\.apache)\\..*"));
+    }
+
+    private static Stream<DataSource> layers(DataSource source) {
+        return Stream.iterate(source, Wrappers::inner).limit(MAX_DEPTH);
+    }
+
+    /** The same one if there is none. */
+    private static DataSource inner(DataSource source) {
+        if (source instanceof Advised proxy) {
+            return targetOf(proxy) instanceof DataSource target ? target : source;
+        }
+        if (KNOWN.values().stream().anyMatch(type -> type.isInstance(source))) {
+            return source;
+        }
+        DataSource target = HAS_SPRING_JDBC ? SpringDataSources.target(source) : null;
+        return target == null ? unwrap(source) : target;
+    }
+
+    /** With Spring Cloud's refresh scope, this is the pool of the moment. */
+    private static @Nullable Object targetOf(Advised proxy) {
+        try {
+            return proxy.getTargetSource().getTarget();
+        } catch (Exception e) {
+            throw new IllegalStateException("the proxy of the DataSource has no target", e);
+        }
+    }
+
+    private static DataSource unwrap(DataSource source) {
+        for (Class<?> type : KNOWN.values()) {
+            try {
+                if (source.isWrapperFor(type) && source.unwrap(type) instanceof DataSource inner) {
+                    return inner;
+                }
+            } catch (SQLException | RuntimeException ignored) {
+                // Many wrappers do not implement these methods.
+            }
+        }
+        return source;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.inlay.internal.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What is underneath the application's connection pool. Its connections never enter that pool. Thread-safe. */
+public interface ConnectionSource {
+
+    /** Where the database is, for messages. Without a password. */
+    String address();
+
+    /** How the application would open a connection now. May block, as for an access token. */
+    Login login() throws SQLException;
+
+    /** A driver, or a data source, which has settings of its own and ignores both arguments. */
+    interface Opener {
+        Connection open(String url, Properties properties) throws SQLException;
+    }
+
+    /**
+     * The settings of one moment.
+     *
+     * @param url empty if it is not known
+     * @param properties for the driver, with user and password
+     * @param initSql what a new connection executes first
+     */
+    record Login(String url, Properties properties, Opener opener, List<String> initSql) {
+
+        /** The same with one more statement at the end, unless that is null or blank. */
+        public Login then(@Nullable String statement) {
+            return statement == null || statement.isBlank()
+                    ? this
+                    : new Login(
+                            url,
+                            properties,
+                            opener,
+                            Stream.concat(initSql.stream(), Stream.of(statement))
+                                    .toList());
+        }
+
+        /** The same with the effect of {@link Connection#setSchema}, unless the schema is null. */
+        public Login inSchema(@Nullable String schema) {
+            return schema == null || schema.isEmpty()
+                    ? this
+                    : then("set search_path to \"" + schema.replace("\"", "\"\"") + '"');
+        }
+
+        /** The URL and the properties contain the password. */
+        @Override
+        public String toString() {
+            return "a login";
+        }
+    }
+}

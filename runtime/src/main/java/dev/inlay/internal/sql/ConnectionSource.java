@@ -16,6 +16,9 @@ public interface ConnectionSource {
     /** How the application would open a connection now. May block, as for an access token. */
     Login login() throws SQLException;
 
+    /** False if the application may choose another schema than the logins have. Valid after the first login. */
+    boolean isSchemaKnown();
+
     /** A driver, or a data source, which has settings of its own and ignores both arguments. */
     interface Opener {
         Connection open(String url, Properties properties) throws SQLException;

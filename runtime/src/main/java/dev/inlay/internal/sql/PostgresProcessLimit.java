@@ -34,6 +34,9 @@ public final class PostgresProcessLimit implements Connector {
     private static final String MAY_TERMINATE =
             "select bool_and(has_function_privilege(oid, 'execute')) from pg_proc where proname = 'pg_terminate_backend'";
 
+    /** Only the user of the login sees and terminates its processes. */
+    private static final String AS_LOGIN = "set local role none";
+
     private static final Duration REFUSAL_BACKOFF = Duration.ofSeconds(1);
 
     private final Connector connector;
@@ -56,9 +59,13 @@ public final class PostgresProcessLimit implements Connector {
         this.refusedAtNanos = this.time.nanoTime() - REFUSAL_BACKOFF.toNanos();
     }
 
-    /** For a connection without a pooler, before it changes its role. */
+    /** For a connection without a pooler. To be called after a {@code SET}, with which a proxy ties the connection to one process. */
     public static void identify(Session session) throws SQLException {
-        session.query(OF_SESSION, row -> row.require(0, String.class)).forEach(session::identify);
+        session.transaction(open -> {
+            open.execute(AS_LOGIN);
+            open.query(OF_SESSION, row -> row.require(0, String.class)).forEach(open::identify);
+            return null;
+        });
     }
 
     @Override
@@ -99,8 +106,7 @@ public final class PostgresProcessLimit implements Connector {
         int networkTimeout = session.connection().getNetworkTimeout();
         session.limitResponseTime(timeout);
         session.transaction(same -> {
-            // Only the user of the login sees and terminates its processes.
-            same.execute("set local role none");
+            same.execute(AS_LOGIN);
             String statement = TERMINATE.formatted(
                     PostgresProbes.ask(same, MAY_TERMINATE) ? "pg_terminate_backend(pid)" : "false");
             // A copy, because a transaction sees pg_stat_activity as it was at the first look.

@@ -54,6 +54,7 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -304,12 +305,15 @@ class PostgresDataSourceTests {
 
     @Test
     void behindPgBouncerEachTransactionHasTheSchemaAndNoOtherClientDoes() throws IOException {
+        sql.execute("create database latin encoding 'LATIN1' locale 'C' template template0");
+        sql = new JdbcTemplate(server.database("latin"));
+        sql.execute("create schema \"Staging\"");
         PgBouncer pooler = new PgBouncer(server.port(), "transaction", 2, folder);
         resources.push(pooler);
-        String pooled = url(pooler.port(), database);
+        String pooled = url(pooler.port(), "latin");
 
         useBlocks(start(
-                List.of(pool(pooled, TO_STAGING), new Handlers()),
+                List.of(pool(pooled, TO_STAGING + "; commit"), new Handlers()),
                 "spring.datasource.url=" + pooled,
                 "inlay.outbox.enabled=false"));
 
@@ -385,13 +389,44 @@ class PostgresDataSourceTests {
 
     @Test
     void theDatabaseOfThePropertiesStaysWhateverTheBeansLeadTo() throws SQLException {
-        String other = url(server.port(), server.createDatabase());
+        String other = server.createDatabase();
+        String otherUrl = url(server.port(), other);
 
-        save(startWithProperties(pool(other, null)), "properties");
-        save(startWithProperties(router(pool(other, null), pool(url, TO_STAGING))), "target");
+        save(startWithProperties(pool(otherUrl, null)), "url");
+        save(startWithProperties(pool(url + "?PGDBNAME=" + other, null)), "parameter");
+        save(startWithProperties(router(pool(otherUrl, null), pool(url, TO_STAGING))), "tenant");
+        save(startWithProperties(configured(new Qualified(), url, TO_STAGING)), "qualified later");
 
-        assertThat(keys("public")).containsExactly("shop||properties");
-        assertThat(keys("Staging")).containsExactly("shop||target");
+        assertThat(keys("public"))
+                .containsExactlyInAnyOrder("shop||url", "shop||parameter", "shop||tenant", "shop||qualified later");
+    }
+
+    @Test
+    void environmentsWithASchemaEachShareNothing() {
+        save(startWithProperties(pool(url, null)), "production");
+        save(startWithProperties(pool(url, TO_STAGING)), "staging");
+
+        assertThat(keys("public")).containsExactly("shop||production");
+        assertThat(keys("Staging")).containsExactly("shop||staging");
+    }
+
+    @Test
+    void tablesStayInUseWhenTheSchemaOfADecoratorAppearsLater() throws SQLException {
+        sql.execute("drop schema \"Staging\"");
+        save(startWithProperties(inStaging("decorator")), "before");
+        sql.execute("create schema \"Staging\"");
+        save(startWithProperties(inStaging("decorator")), "after");
+
+        assertThat(keys("public")).containsExactlyInAnyOrder("shop||before", "shop||after");
+    }
+
+    @Test
+    void theErrorForAMalformedUrlHasNoPassword() {
+        assertThatThrownBy(() -> start(
+                        List.of(new SimpleDriverDataSource(new org.postgresql.Driver(), url + "?password=s3cr%zz"))))
+                .hasStackTraceContaining("does not accept the URL")
+                .rootCause()
+                .hasMessageNotContaining("s3cr");
     }
 
     @Test
@@ -464,5 +499,28 @@ class PostgresDataSourceTests {
         assertThat(keys("public")).contains("shop||old", "shop||order");
         assertThat(sql.queryForList("select topic from \"Staging\".inlay_pubsub_groups", String.class))
                 .contains("orders");
+    }
+
+    @Test
+    void theTablesOfAReleaseAreFoundInTheSearchPathOfTheDatabase() throws IOException {
+        sql.execute("create schema shop; alter database " + database + " set search_path = shop");
+        createTablesOfARelease();
+
+        save(startWithProperties(pool(url + "?currentSchema=public", null)), "new");
+
+        assertThat(keys("shop")).containsExactlyInAnyOrder("shop||old", "shop||new");
+    }
+
+    @Test
+    void movedTablesStayInUseWhenOthersAppearInTheirFormerSchema() throws IOException {
+        createTablesOfARelease();
+        sql.queryForList("select tablename from pg_tables where schemaname = 'public'", String.class)
+                .forEach(table -> sql.execute("alter table " + table + " set schema \"Staging\""));
+        startWithProperties(pool(url, TO_STAGING)).close();
+        createTablesOfARelease();
+
+        save(startWithProperties(pool(url, TO_STAGING)), "new");
+
+        assertThat(keys("Staging")).containsExactlyInAnyOrder("shop||old", "shop||new");
     }
 }

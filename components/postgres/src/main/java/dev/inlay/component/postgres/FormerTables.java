@@ -1,5 +1,7 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.ComponentContext;
+import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.VersionMark;
 import java.sql.SQLException;
@@ -27,24 +29,28 @@ final class FormerTables implements TableLocation {
     select c.oid::bigint, coalesce(obj_description(c.oid, 'pg_class'), ''),
            has_schema_privilege($2::name, c.relnamespace, 'usage') and has_table_privilege($2::name, c.oid, 'select')
              and (has_table_privilege($2::name, c.oid, 'insert') or not has_table_privilege(c.oid, 'insert')),
-           has_table_privilege(c.oid, 'select')
-    from unnest($1::text[]) with ordinality as wanted (name, position) join pg_class c on c.oid = to_regclass(wanted.name)
+           has_table_privilege(c.oid, 'select'), pg_has_role(c.relowner, 'usage'), wanted.name
+        from unnest($1::text[]) with ordinality as wanted (name, position) join pg_class c on c.oid = to_regclass(wanted.name)
     order by position""";
 
-    private final String component;
+    private final ComponentContext component;
+    private final ConnectionSource source;
     private final List<String> names;
     private final @Nullable String configuredPath;
     private final AtomicReference<@Nullable Map<String, String>> settings = new AtomicReference<>();
 
-    private record Table(long id, String comment, boolean isGrantedToRole, boolean isGrantedToLogin) {}
+    private record Table(
+            long id, String comment, boolean isGrantedToRole, boolean isGrantedToLogin, boolean isOwned, String name) {}
 
     /**
      * @param names those that a table can have which exists whenever the component has any
      * @param configuredPath the search path in the properties
      */
-    FormerTables(String component, List<String> names, @Nullable String configuredPath) {
+    FormerTables(
+            ComponentContext component, ConnectionSource source, List<String> names, @Nullable String configuredPath) {
         this.component = component;
         this.names = names;
+        this.source = source;
         this.configuredPath = configuredPath;
     }
 
@@ -63,7 +69,7 @@ final class FormerTables implements TableLocation {
                         "The component {} keeps using its tables in the search path {}, where an earlier release has put them, although the application works in another schema."
                                 + " Environments that differ only in their schema share these tables (cure: stop all instances and move the tables with ALTER TABLE ... SET SCHEMA;"
                                 + " if they belong to another environment, set the metadata field findFormerTables to false)",
-                        component,
+                        component.name(),
                         found.get("search_path"));
             }
         }
@@ -73,7 +79,7 @@ final class FormerTables implements TableLocation {
     private Map<String, String> locate(Session session, Baseline baseline) throws SQLException {
         // Another component may have used the session last.
         session.execute("set local role to default; set local search_path to default");
-        String formerPath = configuredPath == null ? baseline.defaultPath(session) : configuredPath;
+        List<String> formerPaths = configuredPath == null ? baseline.defaultPaths(session) : List.of(configuredPath);
         String formerRole = text(session, "current_setting('role')");
         session.execute(ServerSettings.statement(baseline.settings(), true));
         String role = text(session, "current_user");
@@ -81,17 +87,34 @@ final class FormerTables implements TableLocation {
                 session, "coalesce(string_agg(quote_ident(name), ','), '') from unnest(current_schemas(false)) name");
 
         session.execute("set local role to default");
-        Table former = find(session, formerPath, role);
-        if (former == null || !former.isGrantedToLogin() || former.comment().startsWith(COMMENT)) {
+        Table own = find(session, ownPath, role);
+        if (own != null && own.comment().equals(COMMENT)) {
             return Map.of();
         }
-        Table own = find(session, ownPath, role);
-        if (own != null && own.id() == former.id()) {
-            return own.isGrantedToRole() ? Map.of() : Map.of("role", formerRole);
+        for (String path : formerPaths) {
+            Table former = find(session, path, role);
+            if (former != null && own != null && own.id() == former.id()) {
+                return own.isGrantedToRole() ? Map.of() : Map.of("role", formerRole);
+            }
+            if (former != null && former.isGrantedToLogin() && !former.comment().startsWith(COMMENT)) {
+                return Map.of("search_path", path, "role", formerRole);
+            }
         }
-        return own != null && own.comment().equals(COMMENT)
-                ? Map.of()
-                : Map.of("search_path", formerPath, "role", formerRole);
+        // Tables that were moved here stay in use if others appear in the former schema. That of a configuration is the
+        // user's.
+        if (own != null
+                && own.isOwned()
+                && (own.comment().isEmpty() || own.comment().startsWith(COMMENT))
+                && !component.type().startsWith("configuration")) {
+            session.execute(ServerSettings.statement(Map.of("search_path", ownPath), true) + "; comment on table "
+                    + own.name() + " is '" + COMMENT + "'");
+        }
+        return Map.of();
+    }
+
+    @Override
+    public boolean isChosenByUser() {
+        return source.isSchemaKnown() && Map.of().equals(settings.get());
     }
 
     private static String text(Session session, String expression) throws SQLException {
@@ -107,7 +130,9 @@ final class FormerTables implements TableLocation {
                         row.require(0, Long.class),
                         row.require(1, String.class),
                         row.require(2, Boolean.class),
-                        row.require(3, Boolean.class)),
+                        row.require(3, Boolean.class),
+                        row.require(4, Boolean.class),
+                        row.require(5, String.class)),
                 names.toArray(String[]::new),
                 role);
     }

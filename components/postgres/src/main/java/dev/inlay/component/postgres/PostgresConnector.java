@@ -14,14 +14,19 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections to the host that accepts writes, and detects a pooler in front of it. */
@@ -35,6 +40,7 @@ final class PostgresConnector implements Connector {
 
     private final Semaphore logins = new Semaphore(MAX_PENDING_LOGINS);
     private final ThreadFactory threads = DetachedThreads.factory("inlay-postgres-login");
+    private final Map<Session, String> users = Collections.synchronizedMap(new WeakHashMap<>());
     private final String address;
     private final Hosts hosts;
     private final Duration loginTimeout;
@@ -85,27 +91,55 @@ final class PostgresConnector implements Connector {
 
     /** Whether a new connection would log in as another user, as with the short-lived users of Vault. Blocks. */
     boolean hasFormerUser(Session session) throws SQLException {
-        Login login = hosts.current().get(0).direct();
-        String user = login.properties().getProperty("user");
-        // A user in the URL takes precedence.
-        return user != null
-                && !login.url().matches(".*[?&]user=.*")
-                && !user.equals(session.connection().getMetaData().getUserName());
+        return !userOf(currentHosts().get(0).direct()).equals(users.get(session));
+    }
+
+    private static String userOf(Login login) {
+        return login.properties().getProperty("user", "");
+    }
+
+    /** Within the timeout of a login, because the application's code may ask a service for the password. */
+    private List<Host> currentHosts() throws SQLException {
+        FutureTask<List<Host>> lookup = new FutureTask<>(hosts::current);
+        try {
+            return onLoginThread(lookup)
+                    .thenApply(done -> lookup)
+                    .get(loginTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .get();
+        } catch (ExecutionException e) {
+            throw new SQLException(DatabaseException.of(address, Objects.requireNonNullElse(e.getCause(), e), true));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException(e);
+        } catch (TimeoutException e) {
+            lookup.cancel(true);
+            throw timedOut();
+        }
+    }
+
+    /** Never completes if too many are pending. */
+    private CompletableFuture<Void> onLoginThread(Runnable work) {
+        return logins.tryAcquire()
+                ? CompletableFuture.runAsync(
+                                work, task -> threads.newThread(task).start())
+                        .whenComplete((done, error) -> logins.release())
+                : new CompletableFuture<>();
+    }
+
+    private SQLException timedOut() {
+        return new SQLTimeoutException("no response to the login within " + Durations.format(loginTimeout), "08001");
     }
 
     @Override
     public Session open() throws SQLException {
-        List<Host> current = hosts.current();
+        List<Host> current = currentHosts();
         CompletableFuture<Session> winner = new CompletableFuture<>();
         List<DatabaseException> failures = new CopyOnWriteArrayList<>();
         connectWithHedging(current, winner, failures);
         // A login that succeeds later closes its connection.
         if (winner.cancel(false)) {
             if (failures.size() < current.size()) {
-                failures.add(DatabaseException.of(
-                        address,
-                        new SQLTimeoutException(
-                                "no response to the login within " + Durations.format(loginTimeout), "08001")));
+                failures.add(DatabaseException.of(address, timedOut()));
             }
             throw new SQLException(DatabaseException.ofAll(failures));
         }
@@ -117,11 +151,9 @@ final class PostgresConnector implements Connector {
             List<Host> current, CompletableFuture<Session> winner, List<DatabaseException> failures) {
         List<CompletableFuture<Void>> attempts = new ArrayList<>();
         int start = first;
-        for (int i = 0; i < current.size() && !winner.isDone() && logins.tryAcquire(); i++) {
+        for (int i = 0; i < current.size() && !winner.isDone(); i++) {
             int index = (start + i) % current.size();
-            CompletableFuture<Void> attempt = CompletableFuture.runAsync(
-                    () -> attempt(current.get(index), index, winner, failures),
-                    task -> threads.newThread(task).start());
+            CompletableFuture<Void> attempt = onLoginThread(() -> attempt(current.get(index), index, winner, failures));
             attempts.add(attempt);
             CompletableFuture.anyOf(winner, attempt)
                     .completeOnTimeout(address, HEAD_START.toMillis(), TimeUnit.MILLISECONDS)
@@ -142,8 +174,6 @@ final class PostgresConnector implements Connector {
             }
         } catch (SQLException | RuntimeException e) {
             failures.add(DatabaseException.of(host.address(), e));
-        } finally {
-            logins.release();
         }
     }
 
@@ -168,9 +198,10 @@ final class PostgresConnector implements Connector {
                     return null;
                 }
                 PostgresProbes.checkWritable(session);
-                PostgresProcessLimit.identify(session);
+
                 baseline = Baseline.initialize(session, login.initSql());
                 session.execute(ServerSettings.statement(sessionSettings, false));
+                PostgresProcessLimit.identify(session);
                 return session;
             });
         } catch (SQLException e) {
@@ -199,6 +230,7 @@ final class PostgresConnector implements Connector {
             if (prepare.run(session) != null) {
                 // The timeout was for the login. Calls have their own.
                 session.limitResponseTime(Duration.ZERO);
+                users.put(session, userOf(login));
                 prepared = session;
             }
             return prepared;

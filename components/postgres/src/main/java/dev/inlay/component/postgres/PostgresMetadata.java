@@ -114,8 +114,8 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
      * @param current the settings for each new connection, whose password may have been rotated
      * @throws InvalidComponentException if a setting has no valid value
      */
-    Server sharedServer(ComponentContext context, Supplier<PostgresMetadata> current) {
-        return server(context.time(), TableLocation.OF_SESSION, () -> {
+    Server sharedServer(ComponentContext context, Supplier<PostgresMetadata> current, TableLocation location) {
+        return server(context.time(), location, () -> {
             List<PostgresConnector.Host> initial = sharedHosts();
             return sharedPool(context, address(), () -> {
                 PostgresMetadata now = current.get();

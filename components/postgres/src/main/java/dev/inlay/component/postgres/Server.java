@@ -109,17 +109,12 @@ final class Server {
      * @param tables those that the user must be granted
      */
     Mono<Void> migrate(SqlFormat format, List<String> locks, String tables) {
-        SqlDialect dialect = new SqlDialect(
-                DIALECT.countTables(),
-                Stream.of(DIALECT.begin(), List.of(FormerTables.createMarked(format.mark())), locks)
-                        .flatMap(List::stream)
-                        .toList());
         Database database = database(Map.of());
         Mono<Void> migration = database.run(0, session -> {
-            new BlockingMigrator(session.connection(), dialect, format).migrate();
+            new BlockingMigrator(session.connection(), dialect(format, locks), format).migrate();
             return null;
         });
-        return database.read(session -> new BlockingMigrator(session.connection(), dialect, format).version())
+        return database.read(session -> new BlockingMigrator(session.connection(), DIALECT, format).version())
                 .filter(found -> found < format.version())
                 .flatMap(found -> migration.onErrorResume(
                         DatabaseException.class,
@@ -129,6 +124,13 @@ final class Server {
                                                 error.withAdvice(advice(format.statementsAfter(found), tables, user))))
                                 : Mono.error(error)))
                 .onErrorMap(NewerFormatException.class, newer -> DatabaseException.of(address(), newer));
+    }
+
+    private SqlDialect dialect(SqlFormat format, List<String> locks) {
+        List<String> mark = location.isChosenByUser() ? List.of(FormerTables.createMarked(format.mark())) : List.of();
+        return new SqlDialect(
+                DIALECT.countTables(),
+                Stream.of(DIALECT.begin(), mark, locks).flatMap(List::stream).toList());
     }
 
     private static String advice(List<String> statements, String tables, String user) {

@@ -40,13 +40,14 @@ record Servers(@Nullable Supplier<ApplicationDatabase> application) {
         ComponentMetadata metadata = context.metadata();
         if (application == null || hasAny(metadata, "connectionString", "host", "hostaddr")) {
             PostgresMetadata settings = PostgresMetadata.of(metadata);
-            return settings.sharedServer(context, () -> settings);
+            return settings.sharedServer(context, () -> settings, TableLocation.OF_SESSION);
         }
         ApplicationDatabase database = application.get();
         ConnectionSource source = database.source();
         // These replace parts of the application's properties.
         if (source == null || hasAny(metadata, "port", "database", "user", "password", "sslRootCert")) {
-            return ofProperties(metadata, database).sharedServer(context, () -> ofProperties(metadata, database));
+            return ofProperties(metadata, database)
+                    .sharedServer(context, () -> ofProperties(metadata, database), TableLocation.OF_PROPERTIES);
         }
         String properties = metadata.flag("findFormerTables") && database.hasConnectionString()
                 ? database.connectionString()
@@ -54,7 +55,8 @@ record Servers(@Nullable Supplier<ApplicationDatabase> application) {
         TableLocation location = properties == null
                 ? TableLocation.OF_SESSION
                 : new FormerTables(
-                        context.name(),
+                        context,
+                        source,
                         List.of(tableNames),
                         ServerSettings.of(ConnectionString.parse(properties))
                                 .settable()

@@ -91,7 +91,7 @@ final class ApplicationPostgres implements ApplicationDatabase {
         }
         String url = jdbcUrl();
         if (url != null) {
-            return beans.sameAs(url, ofJdbc("getUsername", "username", "username"));
+            return beans.sameAs(url, jdbcProperties());
         }
         return hasConnectionString() ? null : beans.ofPostgres();
     }
@@ -116,7 +116,7 @@ final class ApplicationPostgres implements ApplicationDatabase {
     @Override
     public @Nullable String connectionString() {
         String url = jdbcUrl();
-        return url == null ? ofR2dbc() : ofJdbc(url);
+        return url == null ? ofR2dbc() : PostgresUrl.ofJdbc(url, jdbcProperties());
     }
 
     @Override
@@ -140,12 +140,12 @@ final class ApplicationPostgres implements ApplicationDatabase {
         return options == null ? null : R2dbcUrl.connectionString(options);
     }
 
-    private String ofJdbc(String url) {
+    private Map<String, String> jdbcProperties() {
         Map<String, String> settings = new LinkedHashMap<>(map("spring.datasource.hikari.data-source-properties"));
         PostgresUrl.put(settings, "user", ofJdbc("getUsername", "username", "username"));
         PostgresUrl.put(settings, "password", ofJdbc("getPassword", "password", "password"));
         PostgresUrl.put(settings, "currentSchema", property("spring.datasource.hikari.schema"));
-        return PostgresUrl.ofJdbc(url, settings);
+        return settings;
     }
 
     private @Nullable String ofJdbc(String getter, String ofHikari, String name) {

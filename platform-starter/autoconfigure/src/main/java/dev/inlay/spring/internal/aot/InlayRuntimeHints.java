@@ -2,6 +2,7 @@ package dev.inlay.spring.internal.aot;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentFactorySource;
+import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import dev.inlay.spring.redis.RedisConnectionProperties;
 import java.sql.Connection;
 import java.util.List;
@@ -40,6 +41,9 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
         }
         hints.reflection()
                 .registerTypeIfPresent(classes, "org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS);
+        DataSourceBeans.INSPECTED_TYPES.forEach(name -> hints.reflection()
+                .registerTypeIfPresent(
+                        classes, name, MemberCategory.INVOKE_DECLARED_METHODS, MemberCategory.INVOKE_PUBLIC_METHODS));
         hints.proxies()
                 .registerJdkProxy(
                         TypeReference.of(Connection.class),

@@ -7,7 +7,10 @@ import dev.inlay.internal.sql.Session;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Properties;
@@ -23,13 +26,19 @@ import org.springframework.util.ClassUtils;
 /** Opens connections as one {@code DataSource} bean does, or one target of a routing bean. */
 final class BeanSource implements ConnectionSource {
 
+    static final String PHYSICAL_CONNECTION = "org.postgresql.core.BaseConnection";
+
     private static final Logger LOG = LoggerFactory.getLogger(BeanSource.class);
 
     /** Hosts and database. What precedes an {@code @} or follows them may be a password. */
     private static final Pattern ADDRESS = Pattern.compile("[^/?;]*//(?:[^?]*@)?([^?;]*)");
 
+    /** The parameters that choose the user or the server, as those of the socket factories for Cloud SQL and AlloyDB. */
+    private static final Pattern OF_IDENTITY = Pattern.compile(
+            "(?i)user|service|(pg)?(host|port|dbname)|socketFactoryArg|unixSocketPath|.*instance(name)?");
+
     private static final String SEARCH_PATH =
-            "select format('select set_config(%L, %L, false)', 'search_path', current_setting('search_path')) where current_schema() is not null";
+            "select format('select set_config(%L, %L, false)', 'search_path', current_setting('search_path')) where current_schema() is not null or ?";
 
     private final String name;
     private final Supplier<@Nullable DataSource> dataSource;
@@ -40,6 +49,8 @@ final class BeanSource implements ConnectionSource {
     private volatile @Nullable String ofDecorator;
 
     private volatile boolean isKnownAsUnpooled;
+    private volatile boolean isSchemaKnown = true;
+    private volatile boolean followsMissingSchema = true;
 
     BeanSource(String name, Supplier<@Nullable DataSource> dataSource) {
         this.name = name;
@@ -58,27 +69,63 @@ final class BeanSource implements ConnectionSource {
     }
 
     boolean mayBePostgres() {
-        return url.isEmpty() || url.split("[/?;]", 2)[0].contains(":postgresql");
+        // The driver of AWS Secrets Manager takes the name of a secret instead.
+        return !url.startsWith("jdbc") || url.split("[/?;]", 2)[0].contains(":postgresql");
     }
 
     /** Whether it certainly logs in to that database as that user, and can do so outside its pool. */
-    boolean isSameAs(String otherUrl, @Nullable String otherUser) {
-        return initial != null
-                && databaseOf(url).equals(databaseOf(otherUrl))
-                && (otherUser == null
-                        || otherUser.isEmpty()
-                        || otherUser.equals(initial.properties().getProperty("user")));
+    boolean isSameAs(String otherUrl, Map<String, String> otherProperties) {
+        if (initial == null) {
+            return false;
+        }
+        Map<String, String> own = identity(url, initial.properties());
+        Map<String, String> other = identity(otherUrl, otherProperties);
+        if (!other.containsKey("user")) {
+            own.remove("user");
+        }
+        return own.equals(other);
     }
 
-    /** Without hosts, the parameters say where the server is, as for Cloud SQL. */
-    private static String databaseOf(String url) {
-        return url.contains(":///") ? url : url.split("\\?", 2)[0];
+    private static Map<String, String> identity(String url, Map<?, ?> properties) {
+        Map<String, String> settings = new HashMap<>();
+        properties.forEach((name, value) -> settings.put(String.valueOf(name), String.valueOf(value)));
+        String[] parts = url.split("[?&]", -1);
+        Arrays.stream(parts)
+                .skip(1)
+                .map(each -> each.split("=", 2))
+                .forEach(pair -> settings.put(pair[0], pair[pair.length - 1]));
+        settings.keySet().removeIf(name -> !OF_IDENTITY.matcher(name).matches());
+        settings.put("url", parts[0]);
+        return settings;
+    }
+
+    boolean hasUrl(String other) {
+        return url.equals(other);
+    }
+
+    /** Whether its URL alone decides on the schema. */
+    boolean hasSchemaOfUrl() {
+        return initial != null
+                && initial.initSql().isEmpty()
+                && !initial.properties().containsKey("currentSchema")
+                && !Wrappers.isDecorated(current());
+    }
+
+    @Override
+    public boolean isSchemaKnown() {
+        return isSchemaKnown;
     }
 
     @Override
     public String address() {
         Matcher address = ADDRESS.matcher(url);
         return address.lookingAt() ? address.group(1) : "the DataSource '" + name + "'";
+    }
+
+    /** With properties, a program has always started although its decorator chooses a schema that does not exist. */
+    BeanSource ignoringMissingSchema() {
+        followsMissingSchema = false;
+        return this;
     }
 
     /** Asks a decorator on the thread that creates the beans, since it may look some up. If the database is down, the first login asks. */
@@ -112,13 +159,17 @@ final class BeanSource implements ConnectionSource {
     /** Only once, so that no later login waits for the pool. */
     private void askDecorator(DataSource bean) throws SQLException {
         if (ofDecorator == null) {
-            ofDecorator = Wrappers.isDecorated(bean) ? searchPathOf(bean) : "";
+            boolean isDecorated = Wrappers.isDecorated(bean);
+            String statement = isDecorated ? searchPathOf(bean) : "";
+            isSchemaKnown = !isDecorated || !statement.isEmpty();
+            ofDecorator = statement;
         }
     }
 
     private String searchPathOf(DataSource bean) throws SQLException {
         try (Session session = new Session(bean.getConnection())) {
-            return String.join("", session.query(SEARCH_PATH, row -> row.require(0, String.class)));
+            return String.join(
+                    "", session.query(SEARCH_PATH, row -> row.require(0, String.class), followsMissingSchema));
         } catch (SQLException | RuntimeException e) {
             // The schema must not depend on whether the database was available.
             if (e instanceof SQLException sql
@@ -141,8 +192,7 @@ final class BeanSource implements ConnectionSource {
                 if (!product.equals("PostgreSQL")) {
                     throw unfit("leads to " + product + ", so the application has no PostgreSQL");
                 }
-                physical = (Connection)
-                        probe.unwrap(ClassUtils.resolveClassName("org.postgresql.core.BaseConnection", null));
+                physical = (Connection) probe.unwrap(ClassUtils.resolveClassName(PHYSICAL_CONNECTION, null));
             }
             if (!physical.isClosed()) {
                 throw unfit("is a pool whose settings Inlay cannot read, a "

@@ -7,7 +7,9 @@ import dev.inlay.spring.InlayDataSource;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -22,6 +24,17 @@ import org.springframework.context.ApplicationContext;
 
 /** Chooses among the application's {@code DataSource} beans. Creates those that it looks at. */
 public final class DataSourceBeans {
+
+    /** What this package reads by reflection, for native images. */
+    public static final List<String> INSPECTED_TYPES = List.of(
+            Wrappers.ROUTER,
+            Logins.HIKARI,
+            Logins.TOMCAT,
+            Logins.DBCP,
+            BeanSource.PHYSICAL_CONNECTION,
+            "com.zaxxer.hikari.HikariConfig",
+            "com.zaxxer.hikari.HikariCredentialsProvider",
+            "org.postgresql.ds.PGSimpleDataSource");
 
     private static final Logger LOG = LoggerFactory.getLogger(DataSourceBeans.class);
     private static final String CURE =
@@ -105,21 +118,30 @@ public final class DataSourceBeans {
     }
 
     /** The bean or routing target that logs in as the properties say; null if there is none. No other one may be used: the data is there. */
-    public @Nullable ConnectionSource sameAs(String url, @Nullable String user) {
-        Optional<BeanSource> same = names.stream()
-                .flatMap(name -> ifReadable(name, () -> targetsOf(name))
-                        .flatMap(List::stream)
-                        .flatMap(target -> ifReadable(name, () -> new BeanSource(name, target))))
-                .filter(source -> source.isSameAs(url, user))
-                .findFirst();
+    public @Nullable ConnectionSource sameAs(String url, Map<String, String> properties) {
+        Predicate<BeanSource> isSame = source -> source.isSameAs(url, properties);
+        Optional<BeanSource> same = sources(1)
+                .filter(isSame.and(source -> source.hasUrl(url)))
+                .findFirst()
+                .or(() -> sources(1).filter(isSame).findFirst())
+                // Tenants come and go, so the schema of one must not matter.
+                .or(() -> sources(Long.MAX_VALUE)
+                        .filter(isSame.and(source -> source.hasUrl(url) && source.hasSchemaOfUrl()))
+                        .findFirst());
         if (same.isEmpty() && !names.isEmpty()) {
             LOG.warn(
                     "Inlay connects to PostgreSQL with the properties spring.datasource.*, because it finds their URL and user in none of the DataSource beans {}."
-                            + " What only a bean has, such as a schema or a rotated password, does not apply {}",
-                    names,
-                    CURE);
+                            + " What only a bean has, such as a schema or a rotated password, does not apply (cure: put @InlayDataSource on a bean that leads to the same database, and that does not depend on a client of Inlay)",
+                    names);
         }
-        return same.map(BeanSource::prepared).orElse(null);
+        return same.map(source -> source.ignoringMissingSchema().prepared()).orElse(null);
+    }
+
+    private Stream<BeanSource> sources(long targetsOfEachBean) {
+        return names.stream().flatMap(name -> ifReadable(name, () -> targetsOf(name))
+                .flatMap(List::stream)
+                .limit(targetsOfEachBean)
+                .flatMap(target -> ifReadable(name, () -> new BeanSource(name, target))));
     }
 
     /** A bean may depend on the runtime, and a router on a tenant. */

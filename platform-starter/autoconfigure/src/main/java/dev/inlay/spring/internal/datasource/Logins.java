@@ -82,8 +82,8 @@ final class Logins {
     }
 
     private static Connection connect(Driver driver, String url, Properties properties) throws SQLException {
-        // Wrapping drivers change the properties.
-        Connection connection = driver.connect(url, (Properties) properties.clone());
+        // The driver's own error would quote the URL with its password. Wrapping drivers change the properties.
+        Connection connection = driver.acceptsURL(url) ? driver.connect(url, (Properties) properties.clone()) : null;
         if (connection == null) {
             throw new InvalidComponentException("the driver "
                     + driver.getClass().getName() + " does not accept the URL of the application's DataSource");

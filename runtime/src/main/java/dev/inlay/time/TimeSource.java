@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -22,12 +23,16 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class TimeSource {
 
-    private static final TimeSource SYSTEM = new TimeSource(Schedulers.parallel());
+    private static final TimeSource SYSTEM = new TimeSource(Schedulers.parallel(), true, null);
 
     private final Scheduler scheduler;
+    private final boolean isSystem;
+    private final @Nullable Supplier<Instant> currentTime;
 
-    private TimeSource(Scheduler scheduler) {
+    private TimeSource(Scheduler scheduler, boolean isSystem, @Nullable Supplier<Instant> currentTime) {
         this.scheduler = scheduler;
+        this.isSystem = isSystem;
+        this.currentTime = currentTime;
     }
 
     /** The system clock, with delays on Reactor's parallel scheduler. */
@@ -37,12 +42,25 @@ public final class TimeSource {
 
     /** The clock of this scheduler. With Reactor's {@code VirtualTimeScheduler}, tests control the time. */
     public static TimeSource of(Scheduler scheduler) {
-        return new TimeSource(scheduler);
+        return new TimeSource(scheduler, false, null);
+    }
+
+    /**
+     * Returns a time source with the schedulers and the monotonic time of this one, and another current time.
+     *
+     * @param clock gives the result of {@link #now()}; must be thread-safe, and must not block
+     * @return the new time source
+     */
+    public TimeSource withClock(Supplier<Instant> clock) {
+        return new TimeSource(scheduler, isSystem, clock);
     }
 
     /** The current time, with at least millisecond precision. */
     public Instant now() {
-        if (this == SYSTEM) {
+        if (currentTime != null) {
+            return currentTime.get();
+        }
+        if (isSystem) {
             return Instant.now();
         }
         if (scheduler instanceof ControlledScheduler controlled) {
@@ -54,7 +72,7 @@ public final class TimeSource {
 
     /** A monotonic time for measuring durations, in nanoseconds from an arbitrary origin. */
     public long nanoTime() {
-        return this == SYSTEM ? System.nanoTime() : scheduler.now(TimeUnit.NANOSECONDS);
+        return isSystem ? System.nanoTime() : scheduler.now(TimeUnit.NANOSECONDS);
     }
 
     /** The scheduler for delays and timeouts. Its tasks must not block. */
@@ -68,7 +86,7 @@ public final class TimeSource {
      * a scheduler} returns that one.
      */
     public Scheduler detachedScheduler() {
-        return this == SYSTEM ? DetachedScheduler.INSTANCE : scheduler;
+        return isSystem ? DetachedScheduler.INSTANCE : scheduler;
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.inlay.identity.IdentityTls;
 import dev.inlay.identity.PeerMatchers;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.job.internal.delivery.TriggerLoop;
+import dev.inlay.job.internal.replica.DatabaseClock;
 import dev.inlay.job.internal.replica.Membership;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.JobTimes;
@@ -68,6 +69,7 @@ final class SchedulerServer implements SmartLifecycle {
     private final SchedulerMetrics metrics;
     private final LoopResources loops;
     private final TimeSource time;
+    private final DatabaseClock clock;
     private final Scheduler thread = Schedulers.newSingle("scheduler-triggers", true);
     private final JobTimes times = new JobTimes(ZoneId.systemDefault());
     private final SchedulerLimits limits =
@@ -104,7 +106,8 @@ final class SchedulerServer implements SmartLifecycle {
         this.metrics = metrics;
         this.loops = loops;
         this.time = time;
-        this.triggers = new TriggerLoop(store, times, metrics, limits.claimed(), limits.sent(), thread, time);
+        this.clock = store.clock(time);
+        this.triggers = new TriggerLoop(store, times, metrics, limits.claimed(), limits.sent(), thread, clock.time());
         Readiness.Condition database = readiness.condition("the scheduler's database");
         this.membership = new Membership(
                 store,
@@ -118,10 +121,10 @@ final class SchedulerServer implements SmartLifecycle {
                                 + " (expected: a different --id for each replica)"),
                 time);
         AppAuthorization authorization = new AppAuthorization(identity != null, metrics::unauthorized);
-        this.service =
-                new SchedulerService(store, triggers, times, membership.addresses(), authorization, metrics, time);
-        this.failedTriggers = new FailedTriggerService(store.failedTriggers(), service, authorization, time);
-        this.control = new JobControlService(store, triggers, service, authorization, time);
+        this.service = new SchedulerService(
+                store, triggers, times, membership.addresses(), authorization, metrics, clock.time());
+        this.failedTriggers = new FailedTriggerService(store.failedTriggers(), service, authorization, clock.time());
+        this.control = new JobControlService(store, triggers, service, authorization, clock.time());
         this.ruleRelay = new RuleRelayService(new RuleRegistry(limits.rules()), authorization);
     }
 
@@ -132,7 +135,7 @@ final class SchedulerServer implements SmartLifecycle {
         if (!store.isShared()) {
             LOG.info("Jobs are kept in a file; several replicas need --database-url with PostgreSQL");
         }
-        membership.start();
+        membership.start(clock);
         if (namespaces != null) {
             var unused = namespaces.start();
         }
@@ -167,8 +170,10 @@ final class SchedulerServer implements SmartLifecycle {
                 .onBackpressureDrop()
                 .concatMap(
                         tick -> store.failedTriggers()
-                                .trim(JobKeys.FAILED, ALL_FAILED, time.now())
-                                .then(store.documents().expire(time.now()).onErrorComplete()),
+                                .trim(JobKeys.FAILED, ALL_FAILED, clock.time().now())
+                                .then(store.documents()
+                                        .expire(clock.time().now())
+                                        .onErrorComplete()),
                         0)
                 .subscribe();
     }
@@ -199,6 +204,7 @@ final class SchedulerServer implements SmartLifecycle {
         ruleRelay.shutDown();
         sampling.dispose();
         membership.stop();
+        clock.stop();
         if (namespaces != null) {
             namespaces.stop();
         }

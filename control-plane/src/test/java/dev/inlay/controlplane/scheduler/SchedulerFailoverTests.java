@@ -19,6 +19,8 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -54,7 +56,9 @@ class SchedulerFailoverTests {
     private static PostgresPair servers;
     private static int databases;
 
-    private final TimeSource time = TimeSource.system();
+    private Duration skew = Duration.ZERO;
+    private final TimeSource time =
+            TimeSource.system().withClock(() -> Instant.now().plus(skew));
     private final Readiness readiness = new Readiness(time);
     private final List<Integer> exits = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
@@ -117,6 +121,23 @@ class SchedulerFailoverTests {
         eventually(() -> assertThat(readiness.isReady()).isTrue());
         app.schedule("after", NOW);
         eventually(() -> assertThat(app.receivedNames()).contains("before", "after"));
+    }
+
+    @Test
+    void dueTimesFollowTheClockOfTheDatabase() throws Exception {
+        skew = Duration.ofDays(1);
+        TestApp app = start("only", host(servers.address().port()));
+        app.watch(Answer.SUCCESS);
+
+        app.schedule(
+                "later",
+                Job.newBuilder()
+                        .setDueTime(Instant.now().plusSeconds(3_000).toString())
+                        .build());
+        app.schedule("soon", Job.newBuilder().setDueTime("100ms").build());
+
+        eventually(() -> assertThat(app.names()).containsExactly("later"));
+        assertThat(app.receivedNames()).containsExactly("soon");
     }
 
     @Test

@@ -1,8 +1,11 @@
 package dev.inlay.controlplane.scheduler.store;
 
 import dev.inlay.internal.sql.Database;
+import dev.inlay.job.internal.replica.DatabaseClock;
 import dev.inlay.job.internal.sql.JobScope;
+import dev.inlay.job.internal.sql.PostgresTime;
 import dev.inlay.job.internal.sql.SqlJobStore;
+import dev.inlay.time.TimeSource;
 import java.util.Properties;
 import reactor.core.publisher.Mono;
 
@@ -39,6 +42,11 @@ public final class JdbcJobStore extends SqlJobStore implements AutoCloseable {
     private JdbcJobStore(Pools pools) {
         super(pools.scope(), pools.database(), pools.renewals(), true);
         this.pools = pools;
+    }
+
+    /** A new clock that follows the database. The caller starts and stops it. */
+    public DatabaseClock clock(TimeSource local) {
+        return isShared() ? DatabaseClock.of(local, PostgresTime.of(pools.renewals())) : DatabaseClock.local(local);
     }
 
     /** Closes the connections after the operations in progress, without waiting for that. */

@@ -41,6 +41,7 @@ public final class Membership {
     private final Sinks.Many<List<String>> addresses = Sinks.many().replay().latest();
     private final Disposable.Swap renewals = Disposables.swap();
     private volatile @Nullable Replica self;
+    private volatile Mono<Void> preparation = Mono.empty();
     private List<String> latest = List.of();
 
     /** @param unavailable gets the reason */
@@ -74,6 +75,12 @@ public final class Membership {
         start(PERIOD.multipliedBy(ReplicaWatch.MAX_MISSED));
     }
 
+    /** The same, and starts the clock when the database is available, before the first claim. */
+    public void start(DatabaseClock clock) {
+        preparation = clock.start();
+        start();
+    }
+
     /** @param patience how long a replica may be silent; the same for all */
     public void start(Duration patience) {
         renewals.update(Flux.interval(Duration.ZERO, patience.dividedBy(ReplicaWatch.MAX_MISSED), time.scheduler())
@@ -101,6 +108,7 @@ public final class Membership {
 
     private Mono<Void> join() {
         return store.join(id, address)
+                .flatMap(preparation::thenReturn)
                 .doOnNext(joined -> {
                     self = joined;
                     LOG.info("Registered as {}", address.isEmpty() ? id : id + " with address " + address);

@@ -19,13 +19,15 @@ final class Ledger {
 
     private final WorkflowActor.Parts parts;
     private final Debts debts;
+    private final Steps steps;
 
     /** Whether this activation has taken on what the end of the workflow owes. */
     private boolean knowsEnd;
 
-    Ledger(WorkflowActor.Parts parts, Debts debts) {
+    Ledger(WorkflowActor.Parts parts, Debts debts, Steps steps) {
         this.parts = parts;
         this.debts = debts;
+        this.steps = steps;
     }
 
     /** @param areAhead whether those are wanted that precede the commit, or the others */
@@ -48,8 +50,8 @@ final class Ledger {
     /** What storing these events owes: the timer of a start in the future. */
     List<Obligation> ofInbox(Instance instance, List<HistoryEvent> events, long generation) {
         return Obligations.toStart(instance, events, generation).stream()
-                .filter(timer -> Events.instant(timer.run().start().getScheduledStartTimestamp())
-                        .isAfter(parts.time().now()))
+                .filter(timer ->
+                        !steps.hasReached(Events.instant(timer.run().start().getScheduledStartTimestamp())))
                 .toList();
     }
 

@@ -69,11 +69,13 @@ final class Reminders {
         return scheduler.delete(key(types.workflow(instanceId), name));
     }
 
+    static String startName(Run run) {
+        return START + "-" + shortId(run);
+    }
+
     Mono<Void> createStartTimer(Run run) {
         return create(
-                run.instanceId(),
-                START + "-" + shortId(run),
-                Events.instant(run.start().getScheduledStartTimestamp()));
+                run.instanceId(), startName(run), Events.instant(run.start().getScheduledStartTimestamp()));
     }
 
     Mono<Void> createTimer(Run run, HistoryEvent timer) {
@@ -179,7 +181,7 @@ final class Reminders {
                 Mono.justOrEmpty(withRetention ? retentionKey(run.instanceId()) : null),
                 Mono.justOrEmpty(
                         run.start().hasScheduledStartTimestamp()
-                                ? key(types.workflow(run.instanceId()), START + "-" + shortId(run))
+                                ? key(types.workflow(run.instanceId()), startName(run))
                                 : null));
         return ofTasks.concatWith(others).flatMap(scheduler::delete, 16).then();
     }

@@ -5,7 +5,6 @@ import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -17,9 +16,6 @@ import reactor.core.publisher.Mono;
 
 /** Decides when the code of a workflow runs, one step at a time. Only for tasks of the activation's {@link Serial}. */
 final class Steps {
-
-    /** How far the clock of the scheduler may be ahead. */
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final WorkflowActor.Parts parts;
     private final Supplier<Instance> instance;
@@ -38,7 +34,7 @@ final class Steps {
 
     private boolean isAheadSkipped;
 
-    /** The scheduled start whose reminder has fired. */
+    /** The scheduled start that has been due, by its reminder or by the clock. */
     private @Nullable Instant dueStart;
 
     Steps(WorkflowActor.Parts parts, Supplier<Instance> instance, Mailbox mailbox, Executor serial) {
@@ -141,11 +137,19 @@ final class Steps {
             running.reportIfSlow();
         }
         Instant start = instance.get().scheduledStart(instance.get().inbox());
-        if (reminder.startsWith(Reminders.START)
-                && start != null
-                && start.isBefore(parts.time().now().plus(CLOCK_SKEW))) {
+        Run run = instance.get().run();
+        // As for a timer, the clock of the scheduler decides.
+        if (start != null && run != null && reminder.equals(Reminders.startName(run))) {
             dueStart = start;
         }
+    }
+
+    /** A start that has been due stays so when the clock is set back, because it may have no reminder. */
+    boolean hasReached(Instant start) {
+        if (!start.isAfter(parts.time().now())) {
+            dueStart = start;
+        }
+        return start.equals(dueStart);
     }
 
     /** Whether a termination waits for the code. */
@@ -175,9 +179,6 @@ final class Steps {
 
     private boolean isDue(List<HistoryEvent> pending) {
         Instant start = instance.get().scheduledStart(pending);
-        return start == null
-                || start.equals(dueStart)
-                || !start.isAfter(parts.time().now())
-                || Step.terminates(pending);
+        return start == null || hasReached(start) || Step.terminates(pending);
     }
 }

@@ -103,8 +103,8 @@ final class WorkflowActor {
                 arrival -> receive(new Letter.Event(arrival)),
                 time);
         this.indexRow = new IndexDebt(key.id(), parts.indexer(), this::execute);
-        this.ledger = new Ledger(parts, debts);
         this.steps = new Steps(parts, () -> instance, mailbox, this::execute);
+        this.ledger = new Ledger(parts, debts, steps);
         this.patience = new Patience(time, () -> execute(this::losePatience));
         this.instance = new Instance(key.id());
         this.admission = newAdmission();
@@ -334,7 +334,7 @@ final class WorkflowActor {
         boolean isOwn = guard.isOwn(reminder);
         // daprd has fulfilled its obligations before its commit.
         boolean inherits = !isOwn && Guard.isGuard(reminder);
-        List<Obligation> inherited = inherits ? ledger.inherited(instance) : List.of();
+        List<Obligation> inherited = inherits ? ledger.inherited(instance) : replacementOf(reminder);
         isWokenInVain = !Guard.isGuard(reminder) && instance.inbox().isEmpty();
         boolean inheritsRow = inherits && indexRow.isIndexed();
         boolean isOwing = isOwing() || inheritsRow || inherited.stream().anyMatch(Obligation::needsGuard);
@@ -347,6 +347,13 @@ final class WorkflowActor {
                 indexRow.inherit();
             }
         });
+    }
+
+    /** The name of daprd's reminder for a start does not tell whether it is early or of an earlier run, so the run gets its own. */
+    private List<Obligation> replacementOf(String reminder) {
+        return reminder.startsWith(Reminders.START)
+                ? ledger.ofInbox(instance, instance.inbox(), instance.generation())
+                : List.of();
     }
 
     private void purge(Letter letter, Letter.Purge purge) {

@@ -48,7 +48,12 @@ final class Lab {
     static final int MAX_BODY_SIZE = 1 << 20;
 
     final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
-    final TimeSource time = TimeSource.of(clock);
+
+    /** How far the clocks of the instances are ahead of the scheduler's. */
+    Duration skew = Duration.ZERO;
+
+    final TimeSource time =
+            TimeSource.of(clock).withClock(() -> TimeSource.of(clock).now().plus(skew));
     final Random random;
     final LabStore store = new LabStore();
     final LabIndex index = new LabIndex();

@@ -329,6 +329,21 @@ public interface WorkflowClient {
      */
     Mono<Void> purge(String id);
 
+    /**
+     * Applies the current retention to the workflows that ended before it was set or changed. Those whose retention is
+     * over are deleted now, and the others when it is over.
+     *
+     * <p>The call reads every workflow of this application, two at a time, so it can take long. If it fails or is
+     * interrupted, it can be repeated.
+     *
+     * @return the number of workflows that were deleted now
+     * @throws IllegalStateException if no retention is set, as with {@code inlay.workflows.retention}
+     */
+    default Mono<Long> applyRetention() {
+        return Mono.error(
+                new UnsupportedOperationException(getClass().getName() + " does not implement applyRetention"));
+    }
+
     /** {@return a client whose methods block until they have their result} */
     BlockingWorkflowClient blocking();
 }

@@ -51,6 +51,10 @@ final class Effects {
         return obligation.kind() != Obligation.Kind.SCHEDULE_PURGE || retention(obligation.event()) != null;
     }
 
+    boolean hasRetention() {
+        return !settings.retention().isEmpty();
+    }
+
     /** Null if a workflow with this end is kept for good. */
     @Nullable Duration retention(HistoryEvent end) {
         String field =

@@ -32,6 +32,7 @@ public final class WorkflowEngine {
     private final Workflows client;
     private final WorkflowSearch search;
     private final Queues queues;
+    private final RetentionSweep retention;
 
     /** Only for workflow classes, so that a sidecar has the actor types of daprd. */
     private final Runnable hostQueues;
@@ -68,7 +69,8 @@ public final class WorkflowEngine {
         this.activities = new LocalActivities(
                 stops, messenger, this::findActive, hindrances, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, workers, time);
-        Indexer indexer = new Indexer(context.app(), storedWorkflows(context, types, actors), time);
+        StoredWorkflows stored = storedWorkflows(context, types, actors);
+        Indexer indexer = new Indexer(context.app(), stored, time);
         this.search = new WorkflowSearch(indexer);
         this.workflows = new WorkflowHost(
                 actors,
@@ -102,6 +104,7 @@ public final class WorkflowEngine {
         }
         this.hosting = new Hosting(registry, new ActorHosts(Map.copyOf(hosts), access), actors, time);
         this.client = new Workflows(actors, types, messenger, workflows, hosting, watchers, observer, time);
+        this.retention = new RetentionSweep(stored, client, effects, reminders, time);
         this.queues = new Queues(types, messenger, time);
         this.hostQueues = () -> hosting.add(types.queues(), new QueueHost(actors, reminders, queues, client, time));
     }
@@ -123,6 +126,11 @@ public final class WorkflowEngine {
 
     public WorkflowSearch search() {
         return search;
+    }
+
+    /** See {@link RetentionSweep#run}. */
+    public Mono<Long> applyRetention() {
+        return retention.run();
     }
 
     public Workflows client() {

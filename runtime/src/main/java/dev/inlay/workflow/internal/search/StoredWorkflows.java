@@ -12,6 +12,7 @@ import dev.inlay.state.internal.ScannedStore;
 import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
+import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ public record StoredWorkflows(ActorStore store, String keyPrefix, Function<Strin
     private static final String KEY_SUFFIX = "||metadata";
 
     /** In any order. A store may repeat one. */
-    Flux<String> ids() {
+    public Flux<String> ids() {
         return Mono.defer(() -> {
                     ComponentHandle<StateStore> handle = store.find();
                     return handle == null
@@ -55,8 +56,13 @@ public record StoredWorkflows(ActorStore store, String keyPrefix, Function<Strin
 
     /** Empty if there is no such workflow. So it is for one that is damaged or signed, which must not hide all others. */
     Mono<WorkflowRow> row(String instanceId) {
+        return read(instanceId, instance -> Optional.ofNullable(Rows.of(instance)));
+    }
+
+    /** The same for any part of a workflow. */
+    public <T> Mono<T> read(String instanceId, Function<Instance, Optional<T>> part) {
         return Mono.defer(() -> reader.apply(instanceId))
-                .mapNotNull(Rows::of)
+                .flatMap(instance -> Mono.justOrEmpty(part.apply(instance)))
                 .onErrorResume(StoredWorkflows::isUnreadable, error -> {
                     LOG.warn("The workflow '{}' is left out of searches: {}", instanceId, ErrorMessages.of(error));
                     return Mono.empty();

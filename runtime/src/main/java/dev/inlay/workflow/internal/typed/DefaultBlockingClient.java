@@ -100,4 +100,9 @@ record DefaultBlockingClient(WorkflowClient client) implements BlockingWorkflowC
     public void purge(String id) {
         await(client.purge(id));
     }
+
+    @Override
+    public long applyRetention() {
+        return Objects.requireNonNull(await(client.applyRetention()));
+    }
 }

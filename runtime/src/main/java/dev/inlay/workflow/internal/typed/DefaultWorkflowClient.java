@@ -414,6 +414,11 @@ final class DefaultWorkflowClient implements WorkflowClient {
     }
 
     @Override
+    public Mono<Long> applyRetention() {
+        return Mono.defer(() -> Handoff.fromCaller(block.engine().applyRetention(), time.detachedScheduler()));
+    }
+
+    @Override
     public BlockingWorkflowClient blocking() {
         return new DefaultBlockingClient(this);
     }

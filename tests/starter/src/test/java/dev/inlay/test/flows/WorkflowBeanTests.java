@@ -84,6 +84,7 @@ class WorkflowBeanTests {
         start("sleep", 2);
 
         time.advance(Duration.ofDays(401));
+        assertThat(workflows.applyRetention()).isZero();
         assertThat(workflows.get("trip")).isNotNull();
 
         time.advance(Duration.ofDays(2));

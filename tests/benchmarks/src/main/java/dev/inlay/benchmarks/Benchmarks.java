@@ -8,6 +8,7 @@ import dev.inlay.benchmarks.job.JobBenchmark;
 import dev.inlay.benchmarks.rig.Attempt;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
+import dev.inlay.benchmarks.soak.SoakBenchmark;
 import dev.inlay.benchmarks.start.FootprintBenchmark;
 import dev.inlay.benchmarks.start.StartupBenchmark;
 import dev.inlay.benchmarks.state.StateBenchmark;
@@ -63,11 +64,14 @@ public final class Benchmarks {
     }
 
     /** Returns whether no row has failed. */
-    private static boolean print(List<String> names, Settings settings, PrintStream out) {
+    private static boolean print(List<String> names, Settings settings, PrintStream out) throws IOException {
+        if (names.equals(List.of("soak"))) {
+            return SoakBenchmark.run(settings, out);
+        }
         Map<String, List<Benchmark>> benchmarks = all();
         if (!benchmarks.keySet().containsAll(names)) {
             throw new IllegalArgumentException(
-                    "unknown benchmark in " + names + " (expected: " + benchmarks.keySet() + ")");
+                    "unknown benchmark in " + names + " (expected: " + benchmarks.keySet() + ", or soak alone)");
         }
         Table table = new Table(settings.predecessor() != null);
         out.printf(

@@ -84,7 +84,8 @@ public final class JobBenchmark {
         return SpringApplications.arguments("jobs", null, all);
     }
 
-    private static Path libraries(Rig rig) {
+    /** The folder with the jars that give an application a {@code DataSource}. */
+    public static Path libraries(Rig rig) {
         Path libraries = rig.settings().repository().resolve("tests/benchmarks/target/jdbc");
         if (!Files.isDirectory(libraries)) {
             throw new IllegalStateException("jobs need the jars in " + libraries + ", which the profile bench copies");

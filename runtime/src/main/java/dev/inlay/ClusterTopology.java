@@ -13,12 +13,13 @@ import dev.inlay.component.ComponentRegistry;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -28,11 +29,13 @@ final class ClusterTopology implements Topology {
     private final AppIdentity app;
     private final Cluster cluster;
     private final JobScheduler scheduler;
+    private final boolean isClient;
 
     ClusterTopology(
             InlayRuntimes.Builder builder, ClusterSettings settings, ComponentRegistry registry, String trustDomain) {
         ComponentHandle<ClusterStore> store = store(settings, registry);
         this.app = builder.options.app();
+        this.isClient = settings.isClient();
         this.cluster = new Cluster(settings, app, trustDomain, store, builder.time);
         if (builder.meters != null) {
             ClusterMeters.register(cluster::status, builder.meters);
@@ -40,7 +43,8 @@ final class ClusterTopology implements Topology {
         this.scheduler = new ApplicationJobs(store, app)
                 .scheduler(
                         new ActorStore(registry, builder.defaultActorStore),
-                        settings.lease(),
+                        cluster,
+                        settings,
                         builder.options.gracePeriod(),
                         builder.time);
     }
@@ -97,8 +101,14 @@ final class ClusterTopology implements Topology {
     }
 
     @Override
-    public void onMemberGone(Consumer<PeerAddress> listener) {
-        cluster.onGone(listener);
+    public PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
+        cluster.use(common);
+        return common;
+    }
+
+    @Override
+    public boolean isClient() {
+        return isClient;
     }
 
     @Override

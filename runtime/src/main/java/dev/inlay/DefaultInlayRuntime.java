@@ -19,6 +19,7 @@ import dev.inlay.component.ResourceKind;
 import dev.inlay.component.ResourceValueResolver;
 import dev.inlay.component.UsableManifests;
 import dev.inlay.component.reload.HotReload;
+import dev.inlay.configuration.ConfigurationBlock;
 import dev.inlay.health.Readiness;
 import dev.inlay.metadata.DefaultMetadata;
 import dev.inlay.metadata.MetadataClient;
@@ -45,6 +46,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -67,6 +69,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
     private final LoopResources loops;
     private final boolean ownsLoops;
     private final PeerTransport transport;
+    private final PeerTransport actorTransport;
     private final Telemetry telemetry;
     private final TimeSource time;
     private final InternalPort port;
@@ -114,9 +117,10 @@ final class DefaultInlayRuntime implements InlayRuntime {
         this.runtimeReady = readiness.part("runtime");
         this.access = topology.accessControl(plan.access());
         this.port = new InternalPort(options, builder.environment, nameResolver, topology);
-        this.transport = new PeerTransport(
-                loops, credentials, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
-        topology.onMemberGone(transport::abort);
+        Function<PeerCredentials, PeerTransport> transports = keys -> new PeerTransport(
+                loops, keys, options.maxBodySize(), builder.codec, telemetry.clientCallListener(), builder.time);
+        this.transport = transports.apply(credentials);
+        this.actorTransport = topology.actorTransport(transport, transports);
         NameResolution resolution = new NameResolution(
                 topology.nameResolver(nameResolver), builder.time, count -> ThreadLocalRandom.current()
                         .nextInt(count));
@@ -139,7 +143,9 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         new RemoteApps(options.app(), port.host(), transport, resolution, builder.time),
                         scheduler,
                         actorServices(builder),
-                        options.maxBodySize()));
+                        options.maxBodySize()),
+                // Changes of configuration go to each subscriber, so they are no work that another instance could do.
+                block -> !topology.isClient() || block instanceof ConfigurationBlock);
         blocks.findClient(RuleDirectory.User.class).ifPresent(topology::shareRoutingRules);
         this.hotReload =
                 hotReload(builder, manifests.usable(), new RuntimeReload(builder, policies, blocks, this::replacePlan));
@@ -153,7 +159,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 topology.placement(),
                 builder.placementTimeout,
                 builder.defaultActorStore,
-                new RemoteActors(options.app(), transport, builder.codec, options.maxBodySize()),
+                new RemoteActors(options.app(), actorTransport, builder.codec, options.maxBodySize()),
                 () -> {
                     PeerAddress address = internalAddress();
                     return address == null ? new PeerAddress(port.host().address(), 0) : address;
@@ -210,7 +216,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public Mono<Void> start() {
-        return Mono.fromRunnable(port::reserve)
+        return (topology.isClient() ? Mono.empty() : Mono.fromRunnable(port::reserve))
                 .then(Mono.fromRunnable(DetachedThreads::prestartParallel))
                 .then(Mono.when(Mono.fromRunnable(this::startScheduler), registry.start(), transport.prepare()))
                 .then(topology.join())
@@ -238,8 +244,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
             if (port.address() != null) {
                 return Mono.empty();
             }
-            isServeRequested = true;
             channel = application;
+            if (topology.isClient()) {
+                return topology.join();
+            }
+            isServeRequested = true;
             return port.open(this::server, () -> {
                 readinessChanged();
                 blocks.portOpened();
@@ -303,7 +312,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                 .then(topology.leave())
                 .then(registry.close())
                 .then(Mono.defer(blocks::close))
-                .then(Mono.<Void>fromRunnable(transport::close).subscribeOn(Schedulers.boundedElastic()))
+                .then(Mono.<Void>fromRunnable(this::closeTransports).subscribeOn(Schedulers.boundedElastic()))
                 .then(Mono.defer(
                         () -> ownsLoops ? loops.disposeLater(Duration.ZERO, EVENT_LOOPS_TIMEOUT) : Mono.empty()))
                 .doFinally(signal -> {
@@ -326,6 +335,11 @@ final class DefaultInlayRuntime implements InlayRuntime {
         } else {
             runtimeReady.notReady();
         }
+    }
+
+    private void closeTransports() {
+        transport.close();
+        actorTransport.close();
     }
 
     private void stopReloading() {

@@ -10,6 +10,7 @@ import dev.inlay.job.internal.move.SchedulerMoves;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the scheduler of an instance that is no member of a cluster. */
 final class RuntimeScheduler {
@@ -27,10 +28,20 @@ final class RuntimeScheduler {
     /** Lets the {@link #configured} scheduler first take over the jobs that an earlier topology has left. */
     static JobScheduler withTakeover(JobScheduler own, InlayRuntimes.Builder builder, ComponentRegistry registry) {
         AppIdentity app = builder.options.app();
-        ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         ClusterSettings cluster = builder.cluster;
         FormerCluster former =
                 cluster == null ? null : new ApplicationJobs(ClusterTopology.store(cluster, registry), app).asSource();
+        return withTakeover(own, builder, registry, former);
+    }
+
+    /** @param former null unless the application leaves a cluster */
+    static JobScheduler withTakeover(
+            JobScheduler own,
+            InlayRuntimes.Builder builder,
+            ComponentRegistry registry,
+            @Nullable FormerCluster former) {
+        AppIdentity app = builder.options.app();
+        ActorStore store = new ActorStore(registry, builder.defaultActorStore);
         return SchedulerMoves.to(own, builder.scheduler, builder.schedulerFile, former, app, store, builder.time);
     }
 }

@@ -3,6 +3,7 @@ package dev.inlay;
 import dev.inlay.cluster.internal.SoleInstance;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.job.internal.move.ApplicationScheduler;
+import dev.inlay.job.internal.move.FormerCluster;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.LocalPlacement;
@@ -15,11 +16,16 @@ import org.jspecify.annotations.Nullable;
 record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCredentials credentials, SoleInstance sole)
         implements Topology {
 
-    StandaloneTopology(InlayRuntimes.Builder builder, ComponentRegistry registry, ServiceConnector connector) {
+    /** @param former null unless the application leaves a cluster */
+    StandaloneTopology(
+            InlayRuntimes.Builder builder,
+            ComponentRegistry registry,
+            ServiceConnector connector,
+            @Nullable FormerCluster former) {
         this(
                 new LocalPlacement(builder.options.app().appId()),
                 RuntimeScheduler.withTakeover(
-                        RuntimeScheduler.configured(builder, registry, connector), builder, registry),
+                        RuntimeScheduler.configured(builder, registry, connector), builder, registry, former),
                 builder.credentials,
                 new SoleInstance(
                         builder.options.app(), new ActorStore(registry, builder.defaultActorStore), builder.time));

@@ -8,12 +8,13 @@ import dev.inlay.component.ComponentRegistry;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.ServiceAddresses;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.LoopResources;
@@ -22,7 +23,7 @@ import reactor.netty.resources.LoopResources;
  * How an instance works together with others: not at all, in a cluster through a database, or under a control plane. It provides the parts
  * of the runtime that differ among these. The default methods are those of an instance that is in no member list. Thread-safe.
  */
-sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPlaneTopology {
+sealed interface Topology permits StandaloneTopology, FormerMemberTopology, ClusterTopology, ControlPlaneTopology {
 
     /** Chooses the topology, and creates its parts without connecting to anything. */
     static Topology of(
@@ -32,10 +33,13 @@ sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPl
             return new ClusterTopology(builder, cluster, registry, trustDomain);
         }
         ServiceConnector connector = new ServiceConnector(loops, builder.credentials);
-        return builder.placement.mode() == ServiceAddresses.Mode.LOCAL
-                        && builder.scheduler.mode() == ServiceAddresses.Mode.LOCAL
-                ? new StandaloneTopology(builder, registry, connector)
-                : ControlPlaneTopology.of(builder, registry, connector);
+        if (builder.placement.mode() != ServiceAddresses.Mode.LOCAL
+                || builder.scheduler.mode() != ServiceAddresses.Mode.LOCAL) {
+            return ControlPlaneTopology.of(builder, registry, connector);
+        }
+        return cluster == null
+                ? new StandaloneTopology(builder, registry, connector, null)
+                : new FormerMemberTopology(builder, cluster, registry, trustDomain, connector);
     }
 
     /** Null if actors are disabled. */
@@ -77,8 +81,20 @@ sealed interface Topology permits StandaloneTopology, ClusterTopology, ControlPl
         return Mono.empty();
     }
 
-    /** Sets the listener for the addresses of members that have left or were evicted. */
-    default void onMemberGone(Consumer<PeerAddress> listener) {}
+    /**
+     * The transport for calls of actors. Is called once, before {@link #join}.
+     *
+     * @param common that of all other calls, with the {@link #credentials}
+     * @param factory creates another one, which the caller closes
+     */
+    default PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
+        return common;
+    }
+
+    /** Whether the instance has no internal port, and gets no background work. */
+    default boolean isClient() {
+        return false;
+    }
 
     /** Gives the subscriptions access to the routing rules of the other instances. */
     default void shareRoutingRules(RuleDirectory.User subscriptions) {}

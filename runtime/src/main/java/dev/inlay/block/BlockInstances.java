@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -28,20 +29,30 @@ public final class BlockInstances implements BlockClients {
         }
     }
 
-    private BlockInstances(List<Entry<?>> entries) {
+    private BlockInstances(List<Entry<?>> entries, Predicate<BuildingBlock<?>> mayCall) {
         this.entries = entries;
         this.clients = entries.stream()
                 .flatMap(entry -> entry.instance().clients().stream())
                 .toList();
         this.inbound = new InboundLifecycle(
+                entries.stream()
+                        .filter(entry -> mayCall.test(entry.block()))
+                        .<BlockInstance<?>>map(Entry::instance)
+                        .toList(),
                 entries.stream().<BlockInstance<?>>map(Entry::instance).toList());
     }
 
     /** Creates the blocks of these settings, in their order. */
     public static BlockInstances create(BlockSettings settings, BlockContext context) {
+        return create(settings, context, block -> true);
+    }
+
+    /** @param mayCall selects the blocks that {@link #startInbound} starts */
+    public static BlockInstances create(
+            BlockSettings settings, BlockContext context, Predicate<BuildingBlock<?>> mayCall) {
         List<Entry<?>> entries = new ArrayList<>();
         settings.blocks().forEach(block -> entries.add(Entry.create(block, settings, context)));
-        BlockInstances instances = new BlockInstances(entries);
+        BlockInstances instances = new BlockInstances(entries, mayCall);
         entries.forEach(entry -> entry.instance().connect(instances));
         return instances;
     }

@@ -30,9 +30,10 @@ final class InboundLifecycle {
     private final Disposable.Swap changes = Disposables.swap();
     private final AtomicBoolean isStarted = new AtomicBoolean();
 
-    InboundLifecycle(List<BlockInstance<?>> blocks) {
+    /** @param blocks those that are started; all are stopped */
+    InboundLifecycle(List<BlockInstance<?>> blocks, List<BlockInstance<?>> all) {
         this.blocks = blocks;
-        List<BlockInstance<?>> opposite = new ArrayList<>(blocks);
+        List<BlockInstance<?>> opposite = new ArrayList<>(all);
         Collections.reverse(opposite);
         this.reversed = opposite;
     }

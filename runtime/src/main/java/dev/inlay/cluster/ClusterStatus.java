@@ -3,6 +3,7 @@ package dev.inlay.cluster;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.peer.PeerAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +14,22 @@ import org.jspecify.annotations.Nullable;
  * @param hasLease whether it is a member now
  * @param members those of the last list that it has read, itself included
  * @param problem what is wrong, with the cure if one is known; null if nothing is
+ * @param warning which connections from or to it fail, with the cure; null if none is known to
+ * @param unreachableTypes the actor types of its application that have a host that it cannot connect to
+ * @param timeWithoutLease zero while it has a lease
  */
 @InternalApi
 public record ClusterStatus(
-        boolean hasLease, List<Member> members, @Nullable String problem) {
+        boolean hasLease,
+        List<Member> members,
+        @Nullable String problem,
+        @Nullable String warning,
+        Set<String> unreachableTypes,
+        Duration timeWithoutLease) {
+
+    public ClusterStatus(boolean hasLease, List<Member> members, @Nullable String problem) {
+        this(hasLease, members, problem, null, Set.of(), Duration.ZERO);
+    }
 
     /**
      * @param address its internal port; null while that is not open

@@ -106,6 +106,11 @@ public final class PeerTransport {
         return channel;
     }
 
+    /** Completes if a port accepts connections. Sends nothing. */
+    public Mono<Void> probe(PeerAddress address) {
+        return PortProbe.connect(address, new PeerEventLoops(loops));
+    }
+
     /** Removes the connection to an application at an address; the next call opens a new one. */
     public void drop(PeerAddress address, AppIdentity callee) {
         connections.drop(address, callee);

@@ -2,6 +2,7 @@ package dev.inlay.placement;
 
 import dev.inlay.peer.PeerAddress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -29,8 +30,9 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
     private ExclusiveOwnership ownership = ExclusiveOwnership.NONE;
     private AtomicBoolean isDrained = new AtomicBoolean(true);
 
-    /** What the tables were made of. */
-    private record Source(Map<String, Map<String, String>> hosts, PeerAddress self) {}
+    /** What the view was made of. */
+    private record Source(
+            Map<String, Map<String, String>> hosts, PeerAddress self, Set<String> vacant, Set<String> excluded) {}
 
     /** @param pointsPerHost 0 for the default */
     ListPlacement(Member member, int pointsPerHost) {
@@ -40,7 +42,8 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
 
     @Override
     public void follow(Map<String, Map<String, String>> hosts, @Nullable Set<Map.Entry<String, String>> stillRunning) {
-        Source next = new Source(hosts, Objects.requireNonNullElse(address, NO_ADDRESS));
+        Source next = new Source(
+                hosts, Objects.requireNonNullElse(address, NO_ADDRESS), member.vacantTypes(), member.excludedTypes());
         boolean hasMoves = !next.equals(source);
         ExclusiveOwnership previous = ownership;
         if (hasMoves) {
@@ -52,7 +55,7 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
             ownership = ExclusiveOwnership.settled(tables, stillRunning);
         }
         if (hasMoves || !ownership.equals(previous)) {
-            publish(tables, ownership);
+            publish(tables, ownership, next.vacant());
         }
         if (hasMoves) {
             AtomicBoolean drained = new AtomicBoolean();
@@ -61,11 +64,13 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
         }
     }
 
-    private void publish(HostTables current, ExclusiveOwnership own) {
+    private void publish(HostTables current, ExclusiveOwnership own, Set<String> vacant) {
         boolean isSettled = own.coversAllOf(current);
         directory.replace(new PlacementView(
                 current,
-                (type, id) -> !member.hasLease() || (!isSettled && current.isLocal(type, id) && !own.covers(type, id)),
+                (type, id) -> !member.hasLease()
+                        || vacant.contains(type)
+                        || (!isSettled && current.isLocal(type, id) && !own.covers(type, id)),
                 isSettled,
                 true));
         if (isClosed) {
@@ -76,6 +81,14 @@ final class ListPlacement extends TablePlacement implements MemberPlacement {
     @Override
     public @Nullable Set<Map.Entry<String, String>> draining(int limit) {
         return isDrained.get() ? Set.of() : listener().draining(limit);
+    }
+
+    /** An instance is ready without the types that it is excluded from, or it would never be. */
+    @Override
+    public boolean isHosting(Set<String> types) {
+        Set<String> expected = new HashSet<>(types);
+        expected.removeAll(member.excludedTypes());
+        return super.isHosting(expected);
     }
 
     @Override

@@ -29,6 +29,16 @@ public interface MemberPlacement extends Placement {
             return true;
         }
 
+        /** The types that this instance does not get, because connections between it and their hosts fail. */
+        default Set<String> excludedTypes() {
+            return Set.of();
+        }
+
+        /** The types that have no host in the list being followed, but are about to get one. Their calls wait. */
+        default Set<String> vacantTypes() {
+            return Set.of();
+        }
+
         /** The address of the member that reports this actor as draining; null if none does. */
         default @Nullable String drainingHost(String type, String id) {
             return null;

@@ -1,5 +1,6 @@
 package dev.inlay.cluster.internal;
 
+import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.job.internal.cluster.ClusterJobScheduler;
@@ -12,6 +13,7 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -41,26 +43,43 @@ public final class ApplicationJobs {
     }
 
     /** The scheduler of a member. */
-    public JobScheduler scheduler(ActorStore state, Duration lease, Duration gracePeriod, TimeSource time) {
-        return SchedulerMoves.to(
-                new ClusterJobScheduler(jobs, app, lease, gracePeriod, time), location, null, app, state, time);
+    public JobScheduler scheduler(
+            ActorStore state, Cluster cluster, ClusterSettings settings, Duration gracePeriod, TimeSource time) {
+        ClusterJobScheduler scheduler = withoutTakeover(settings.lease(), gracePeriod, time);
+        if (settings.isClient()) {
+            scheduler.leaveTriggersToOthers();
+        }
+        cluster.onWithheld(scheduler::exclude);
+        return SchedulerMoves.to(scheduler, location, null, app, state, time);
+    }
+
+    ClusterJobScheduler withoutTakeover(Duration lease, Duration gracePeriod, TimeSource time) {
+        return new ClusterJobScheduler(jobs, app, lease, gracePeriod, time);
     }
 
     /** For an instance that is no member. */
     public FormerCluster asSource() {
-        // The last member may have been killed, and then nobody is left to evict it.
-        Mono<Boolean> isInUse = Mono.defer(store::whenReady).flatMap(ready -> hasMembers(ready)
-                .flatMap(found -> found ? ready.evictExpired().then(hasMembers(ready)) : Mono.just(false)));
+        return asSource(members().map(found -> !found.isEmpty()));
+    }
+
+    FormerCluster asSource(Mono<Boolean> isInUse) {
         return new FormerCluster(location, new ClusterJobs(jobs), isInUse);
     }
 
-    private Mono<Boolean> hasMembers(ClusterStore ready) {
-        return Mono.defer(ready::list).map(list -> list.rows().stream().anyMatch(this::isOwn));
+    /** The members that trigger these jobs. */
+    Mono<List<MemberDescription>> members() {
+        // The last member may have been killed, and then nobody is left to evict it.
+        return Mono.defer(store::whenReady).flatMap(ready -> listed(ready)
+                .flatMap(found -> found.isEmpty()
+                        ? Mono.just(found)
+                        : ready.evictExpired().then(listed(ready))));
     }
 
-    private boolean isOwn(MemberStore.Row row) {
-        return MemberDescription.parse(row.description())
-                .app()
-                .equals(new AppIdentity(app.appId(), app.namespaceOrDefault()));
+    private Mono<List<MemberDescription>> listed(ClusterStore ready) {
+        AppIdentity own = new AppIdentity(app.appId(), app.namespaceOrDefault());
+        return Mono.defer(ready::list).map(list -> list.rows().stream()
+                .map(row -> MemberDescription.parse(row.description()))
+                .filter(member -> member.app().equals(own) && !member.isClient())
+                .toList());
     }
 }

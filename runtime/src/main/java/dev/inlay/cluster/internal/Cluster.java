@@ -6,11 +6,12 @@ import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.message.RandomIds;
 import dev.inlay.peer.NameResolver;
-import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
+import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.time.TimeSource;
+import java.util.Set;
 import java.util.function.Consumer;
 import reactor.core.publisher.Mono;
 
@@ -33,7 +34,8 @@ public final class Cluster {
         this.store = store;
         // Leases and certificates end by clocks that a test does not control.
         this.identity = ClusterIdentity.of(app, trustDomain, settings.keys(), time.uncontrolled());
-        this.member = new ClusterMember(RandomIds.uuid(), app, joined, settings.lease(), 0, time.uncontrolled());
+        this.member = new ClusterMember(
+                RandomIds.uuid(), app, settings.isClient(), joined, settings.lease(), 0, time.uncontrolled());
     }
 
     /** Gets the keys, and becomes a member. Fails if the store does not become ready. */
@@ -62,9 +64,15 @@ public final class Cluster {
         return member.ruleDirectory();
     }
 
-    /** Sets the listener for the addresses of members that have left or were evicted. */
-    public void onGone(Consumer<PeerAddress> listener) {
-        member.onGone(listener);
+    /** Probes other members with this transport, and closes its connections to those that are gone. Must precede {@link #join}. */
+    public void use(PeerTransport transport) {
+        member.onGone(transport::abort);
+        member.probeWith(transport::probe);
+    }
+
+    /** Sets the listener for the actor types that this instance does not host, because it is not known to be connected with their hosts. */
+    public void onWithheld(Consumer<Set<String>> listener) {
+        member.onWithheld(listener);
     }
 
     public ClusterStatus status() {

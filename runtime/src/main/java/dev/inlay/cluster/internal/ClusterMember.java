@@ -10,9 +10,11 @@ import dev.inlay.placement.Placement;
 import dev.inlay.placement.Placements;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,19 +38,36 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     private final MemberPlacement placement;
     private final MemberResolver resolver;
     private final MemberRules rules;
+    private final PeerProbes probes;
+    private final boolean isClient;
 
     private volatile Consumer<PeerAddress> goneListener = address -> {};
+    private volatile Function<PeerAddress, Mono<Void>> connect = address -> Mono.empty();
+    private volatile Consumer<Set<String>> withheldListener = types -> {};
+    private volatile Reachability reachability = Reachability.UNIMPAIRED;
     private volatile MemberList list;
     private volatile @Nullable String conflict;
     private volatile @Nullable Long unreportedSince;
     private Map<String, Map<String, String>> hosts = Map.of();
+    private Set<String> vacantTypes = Set.of();
+    private @Nullable Evidence evidence;
+
+    /** What {@link #reachability} was computed from. */
+    private record Evidence(long version, Set<String> types, Map<String, String> unreachable) {}
 
     /**
      * @param id differs for each start
      * @param joined completes when names can be resolved
      * @param pointsPerHost the places of each host on the ring; 0 for the default
      */
-    ClusterMember(String id, AppIdentity app, Mono<Void> joined, Duration lease, int pointsPerHost, TimeSource time) {
+    ClusterMember(
+            String id,
+            AppIdentity app,
+            boolean isClient,
+            Mono<Void> joined,
+            Duration lease,
+            int pointsPerHost,
+            TimeSource time) {
         this.app = new AppIdentity(app.appId(), app.namespaceOrDefault());
         this.time = time;
         this.lease = lease;
@@ -57,6 +76,8 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         this.placement = Placements.ofMembers(this, pointsPerHost);
         this.resolver = new MemberResolver(membership, joined, time);
         this.rules = new MemberRules(membership, this.app);
+        this.probes = new PeerProbes(address -> connect.apply(address), membership::refresh, lease, time);
+        this.isClient = isClient;
     }
 
     Placement placement() {
@@ -76,6 +97,16 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
         goneListener = listener;
     }
 
+    /** Sets how to try whether the port of another member accepts connections. Must precede {@link #join}. */
+    void probeWith(Function<PeerAddress, Mono<Void>> attempt) {
+        connect = attempt;
+    }
+
+    /** Sets the listener for changes of {@link Reachability#withheld}. */
+    void onWithheld(Consumer<Set<String>> listener) {
+        withheldListener = listener;
+    }
+
     /** Completes when the list has been read, or the first attempt has failed; further ones follow. */
     Mono<Void> join(MemberStore store) {
         return Mono.defer(() -> {
@@ -86,7 +117,7 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
 
     /** Ends the remaining actors first, because others start them afterwards. */
     Mono<Void> leave() {
-        return placement.close().then(membership.leave());
+        return placement.close().doFirst(probes::close).then(membership.leave());
     }
 
     ClusterStatus status() {
@@ -98,7 +129,10 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
                         .map(member -> new ClusterStatus.Member(
                                 member.app(), member.address(), member.isServing(), member.actorTypes()))
                         .toList(),
-                failure == null ? conflict : failure);
+                failure == null ? conflict : failure,
+                reachability.warning(),
+                reachability.unreachableTypes(),
+                membership.timeWithoutLease());
     }
 
     @Override
@@ -125,8 +159,46 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
     @Override
     public MemberDescription describe() {
         PeerAddress address = placement.address();
+        Set<String> types = address == null ? Set.of() : placement.hosted();
+        assess(types);
+        Set<String> hosted = new HashSet<>(types);
+        hosted.removeAll(reachability.withheld());
         return new MemberDescription(
-                app, address, resolver.isServing(), address == null ? Set.of() : placement.hosted(), rules.own());
+                app,
+                address,
+                resolver.isServing(),
+                hosted,
+                rules.own(),
+                types.isEmpty() ? null : probes.candidacy(reachability.withheld()),
+                isClient);
+    }
+
+    private void assess(Set<String> types) {
+        Evidence latest = new Evidence(list.version(), types, probes.unreachable());
+        MemberList.Entry own = list.own();
+        if (own == null || latest.equals(evidence)) {
+            return;
+        }
+        evidence = latest;
+        Reachability previous = reachability;
+        Reachability next = Reachability.of(own, list.peers(app).toList(), types, latest.unreachable());
+        reachability = next;
+        if (!next.withheld().equals(previous.withheld())) {
+            withheldListener.accept(next.withheld());
+        }
+        if (next.warning() != null && !next.warning().equals(previous.warning())) {
+            LOG.warn("In the cluster, {}", next.warning());
+        }
+    }
+
+    @Override
+    public Set<String> excludedTypes() {
+        return reachability.excluded();
+    }
+
+    @Override
+    public Set<String> vacantTypes() {
+        return vacantTypes;
     }
 
     @Override
@@ -138,6 +210,9 @@ final class ClusterMember implements Membership.Participant, MemberPlacement.Mem
             hosts = next.hosts(app);
             resolver.follow(next);
             rules.follow(next);
+            vacantTypes = next.vacantTypes(app, hosts);
+            probes.follow(next.peers(app).toList());
+            assess(placement.address() == null ? Set.of() : placement.hosted());
         }
         placement.follow(hosts, next.stillRunning(app));
         if (isNew) {

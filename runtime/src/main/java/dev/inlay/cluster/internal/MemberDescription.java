@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +24,46 @@ import org.jspecify.annotations.Nullable;
  * @param isServing whether it accepts calls of its app id
  * @param actorTypes those that it hosts
  * @param routingRules as a {@link RuleDirectory} has them; empty also for a release that does not advertise them
+ * @param candidacy null if it has no actor types, or is of a release that hosts its types in any case
+ * @param isClient whether it will never host actors
  */
 record MemberDescription(
         AppIdentity app,
         @Nullable PeerAddress address,
         boolean isServing,
         Set<String> actorTypes,
-        Map<String, Set<String>> routingRules) {
+        Map<String, Set<String>> routingRules,
+        @Nullable Candidacy candidacy,
+        boolean isClient) {
+
+    /**
+     * What a member contributes to the {@link HostElection}.
+     *
+     * @param withheld the actor types that it has but does not host
+     * @param reached the ids of members that it has connected to while they withheld types
+     * @param unreachable the ids of the members that it cannot connect to
+     */
+    record Candidacy(Set<String> withheld, Set<String> reached, Set<String> unreachable) {}
 
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
+
+    Set<String> withheld() {
+        return candidacy == null ? Set.of() : candidacy.withheld();
+    }
+
+    /** The types that it hosts or withholds. */
+    Stream<String> allTypes() {
+        return Stream.concat(actorTypes.stream(), withheld().stream());
+    }
+
+    boolean hasReached(String id) {
+        return candidacy != null && candidacy.reached().contains(id);
+    }
+
+    boolean cannotReach(String id) {
+        return candidacy != null && candidacy.unreachable().contains(id);
+    }
 
     /** Equal descriptions have the same text. */
     String toJson() {
@@ -48,6 +79,14 @@ record MemberDescription(
             Map<String, Set<String>> sorted = new TreeMap<>();
             routingRules.forEach((key, matches) -> sorted.put(key, new TreeSet<>(matches)));
             fields.put("routingRules", sorted);
+        }
+        if (candidacy != null) {
+            fields.put("withheld", new TreeSet<>(candidacy.withheld()));
+            fields.put("reached", new TreeSet<>(candidacy.reached()));
+            fields.put("unreachable", new TreeSet<>(candidacy.unreachable()));
+        }
+        if (isClient) {
+            fields.put("client", true);
         }
         return new String(JsonCodec.standard().encode(fields), StandardCharsets.UTF_8);
     }
@@ -65,9 +104,19 @@ record MemberDescription(
                     fields.get("address") instanceof String address ? PeerAddress.parse(address) : null,
                     Boolean.TRUE.equals(fields.get("serving")),
                     strings(types),
-                    fields.get("routingRules") instanceof Map<?, ?> rules ? routingRules(rules) : Map.of());
+                    fields.get("routingRules") instanceof Map<?, ?> rules ? routingRules(rules) : Map.of(),
+                    candidacy(fields),
+                    Boolean.TRUE.equals(fields.get("client")));
         }
         throw new IllegalArgumentException("the description of a member of the cluster cannot be read");
+    }
+
+    private static @Nullable Candidacy candidacy(Map<?, ?> fields) {
+        return fields.get("withheld") instanceof List<?> withheld
+                        && fields.get("reached") instanceof List<?> reached
+                        && fields.get("unreachable") instanceof List<?> unreachable
+                ? new Candidacy(strings(withheld), strings(reached), strings(unreachable))
+                : null;
     }
 
     private static Map<String, Set<String>> routingRules(Map<?, ?> document) {

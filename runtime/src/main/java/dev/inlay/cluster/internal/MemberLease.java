@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * The lease of this instance in the member list. It counts from the moment when its renewal was sent, so it expires here before it does in
- * the database. Times are in nanoseconds. Only {@link #isValid} is thread-safe.
+ * the database. Times are in nanoseconds. Only {@link #isValid} and {@link #end} are thread-safe.
  */
 final class MemberLease {
 

@@ -48,6 +48,40 @@ record MemberList(String self, long version, Map<String, Entry> members) {
         return members.values().stream().filter(member -> !member.id().equals(self));
     }
 
+    /** The other members of an application that have actor types, and whose ports are open and not about to close. */
+    Stream<Entry> peers(AppIdentity app) {
+        return others().filter(member -> {
+            MemberDescription peer = member.description();
+            return peer.app().equals(app)
+                    && peer.isServing()
+                    && peer.address() != null
+                    && peer.allTypes().findAny().isPresent();
+        });
+    }
+
+    /**
+     * The types that members only withhold, so that one of them is about to host each.
+     *
+     * @param hosts the result of {@link #hosts} for this reader
+     */
+    Set<String> vacantTypes(AppIdentity reader, Map<String, Map<String, String>> hosts) {
+        Set<String> vacant = new HashSet<>();
+        for (Entry member : members.values()) {
+            AppIdentity app = member.description().app();
+            for (String type : member.description().withheld()) {
+                Map<String, String> found = hosts.getOrDefault(type, Map.of());
+                if (app.equals(reader)
+                        ? !found.containsValue(app.appId())
+                        : app.namespace().equals(reader.namespace())
+                                && found.isEmpty()
+                                && !hosts.containsKey(QualifiedTypes.of(app.appId(), type))) {
+                    vacant.add(type);
+                }
+            }
+        }
+        return vacant;
+    }
+
     /** Whether all others have applied this version or a later one. */
     boolean isKnownToAll(long since) {
         return others().allMatch(member -> member.acknowledgement().version() >= since);

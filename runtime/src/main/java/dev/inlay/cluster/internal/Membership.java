@@ -90,6 +90,11 @@ final class Membership {
         return lease.isValid();
     }
 
+    /** Zero while it has one. */
+    Duration timeWithoutLease() {
+        return Duration.ofNanos(Math.max(0, time.nanoTime() - lease.end()));
+    }
+
     /** Why the last round has failed; null if it has not. */
     @Nullable String failure() {
         return failure;

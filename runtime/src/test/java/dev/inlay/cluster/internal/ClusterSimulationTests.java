@@ -9,15 +9,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.placement.ActorLocation;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Mono;
 
 /**
  * Members of a cluster in virtual time. Each call of an actor checks that no other instance runs it, so the fence is never needed here.
@@ -35,6 +42,7 @@ class ClusterSimulationTests {
 
     private Supplier<Duration> drainTime = () -> ofMillis(random.nextInt(20) == 0 ? 3000 : random.nextInt(50));
     private Duration lease = ClusterSettings.DEFAULT_LEASE;
+    private BiPredicate<SimulatedInstance, SimulatedInstance> isBlocked = (from, to) -> false;
     private int actors = 60;
     private int started;
     private int answered;
@@ -186,6 +194,7 @@ class ClusterSimulationTests {
         assertThat(resolve(any())).hasSize(5);
         assertThat(any().member.status().hasLease()).isFalse();
         assertThat(any().member.status().problem()).isEqualTo("connection refused");
+        assertThat(any().member.status().timeWithoutLease()).isBetween(ofSeconds(14), ofSeconds(15));
         assertThat(timeUntilAllAnswer()).isLessThan(ofSeconds(3));
         run(ofSeconds(10));
         assertThat(database.evictions).isZero();
@@ -243,6 +252,136 @@ class ClusterSimulationTests {
 
         assertThat(List.of(second, third))
                 .allSatisfy(each -> assertThat(each.member.status().problem()).contains("inlay.host-address"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "3, true", "3, false"})
+    void aNewMemberGetsNoActorUntilTheOthersReachIt(int size, boolean reachesOthers) {
+        startSettled(size);
+        List<SimulatedInstance> servers = List.copyOf(instances);
+        SimulatedInstance laptop = start();
+        isBlocked = (from, to) -> to.equals(laptop) || (from.equals(laptop) && !reachesOthers);
+        run(ofMillis(500));
+
+        runWhileChecking(ofSeconds(20), () -> assertThat(hosts()).isEqualTo(servers));
+
+        assertThat(laptop.member.status().warning())
+                .contains(
+                        "gets no actors", "cannot connect to this instance at " + laptop.address, "inlay.host-address");
+        assertThat(laptop.member.status().unreachableTypes()).isEqualTo(reachesOthers ? Set.of() : Set.of(TYPE));
+        assertThat(laptop.placement.isHosting(Set.of(TYPE))).as("is ready").isTrue();
+        assertThat(servers.get(0).member.status().warning()).contains(laptop.address + " (no route)");
+
+        isBlocked = (from, to) -> false;
+        run(ofSeconds(8));
+        assertThat(hosts())
+                .isEqualTo(instances)
+                .allMatch(each -> each.member.status().warning() == null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "2, 1", "4, 0"})
+    void aHostThatBecomesUnreachableHandsOverItsActors(int size, int index) {
+        startSettled(size);
+        SimulatedInstance odd = instances.get(index);
+
+        isBlocked = (from, to) -> to.equals(odd);
+        run(ofSeconds(15));
+
+        assertThat(hosts()).hasSize(size - 1).doesNotContain(odd);
+    }
+
+    @Test
+    void withoutANetworkOneMemberHostsAndCallsWaitForItsSuccessor() {
+        isBlocked = (from, to) -> true;
+        IntStream.range(0, 4).forEach(each -> start());
+        run(ofSeconds(20));
+
+        while (instances.size() > 1) {
+            assertThat(hosts()).hasSize(1);
+            hosts().get(0).process.kill();
+            runWhileChecking(ofSeconds(10), () -> assertThat(instances).noneMatch(each -> each.placement
+                    .locate(TYPE, "1")
+                    .hasElement()
+                    .toFuture()
+                    .getNow(true)
+                    .equals(false)));
+        }
+        assertThat(unanswered()).isZero();
+    }
+
+    @Test
+    void twoMembersThatReachEachOtherTakeOverFromAnIsolatedOneThatWasFirst() {
+        startSettled(1);
+        isolate(instances.get(0));
+
+        List<SimulatedInstance> servers = List.of(start(), start());
+        run(ofSeconds(20));
+
+        assertThat(hosts()).isEqualTo(servers);
+    }
+
+    @Test
+    void aMinorityThatReachesOnlyItselfNeverHosts() {
+        startSettled(3);
+        List<SimulatedInstance> servers = List.copyOf(instances);
+        isBlocked = (from, to) -> servers.contains(from) != servers.contains(to);
+        start();
+        start();
+        run(ofMillis(500));
+
+        runWhileChecking(ofSeconds(20), () -> assertThat(hosts()).isEqualTo(servers));
+    }
+
+    @Test
+    void aPauseAShortInterruptionAndACrashAreNoReasonForAWarning() {
+        startSettled(3);
+        Runnable check = () ->
+                assertThat(instances).allMatch(each -> each.member.status().warning() == null);
+
+        isolate(any());
+        runWhileChecking(ofSeconds(4), check);
+        isBlocked = (from, to) -> false;
+        any().process.suspend(ofSeconds(20));
+        runWhileChecking(ofSeconds(30), check);
+        any().process.kill();
+        runWhileChecking(ofSeconds(15), check);
+
+        assertThat(hosts()).hasSize(2);
+    }
+
+    @Test
+    void withAnyBrokenConnectionsTheListSettlesOnHostsThatReachEachOther() {
+        startSettled(5);
+        for (int i = 0; i < 20; i++) {
+            int links = random.nextInt() & random.nextInt();
+            isBlocked = (from, to) ->
+                    !from.equals(to) && ((links >> (5 * instances.indexOf(from) + instances.indexOf(to))) & 1) == 1;
+            run(ofSeconds(30));
+            database.rowsRead = 0;
+            run(ofSeconds(5));
+
+            List<SimulatedInstance> hosts = hosts();
+            assertThat(hosts).as("seed %d", SEED).isNotEmpty().allMatch(from -> hosts.stream()
+                    .noneMatch(to -> isBlocked.test(from, to)));
+            assertThat(database.rowsRead).isZero();
+        }
+    }
+
+    /** It would neither confirm a new member nor withdraw. */
+    @Test
+    void aMemberOfAnEarlierReleaseKeepsItsActorsAndKeepsNobodyFromHosting() {
+        database.new Connection(clock.new Process(0))
+                .put("earlier", """
+                {"appId":"shop","namespace":"default","address":"10.0.0.2:50002","serving":true,"actorTypes":["Counter"]}""", Duration.ofHours(1))
+                .subscribe();
+        clock.advance(STEP);
+        SimulatedInstance upgraded = start();
+
+        clock.advance(ofSeconds(20));
+
+        assertThat(upgraded.placement.members()).hasSize(2);
+        assertThat(upgraded.member.status().warning()).contains("cannot connect to 10.0.0.2:50002");
     }
 
     /** The figures of docs/cluster.md. */
@@ -317,9 +456,45 @@ class ClusterSimulationTests {
                 database,
                 lease,
                 () -> drainTime.get());
+        instance.member.probeWith(target -> probe(instance, target));
         instances.add(instance);
         instance.start();
         return instance;
+    }
+
+    /** The port of a suspended process accepts connections. A firewall refuses them, or lets them time out. */
+    private Mono<Void> probe(SimulatedInstance from, PeerAddress target) {
+        boolean isOpen = instances.stream()
+                .anyMatch(to -> to.address.equals(target)
+                        && to.isPortOpen
+                        && !to.process.isKilled()
+                        && !isBlocked.test(from, to));
+        return Mono.delay(ofMillis(isOpen || target.port() % 2 == 0 ? 1 : 2000), from.process)
+                .then(isOpen ? Mono.empty() : Mono.error(new ConnectException("no route")));
+    }
+
+    private void isolate(SimulatedInstance odd) {
+        isBlocked = (from, to) -> from.equals(odd) || to.equals(odd);
+    }
+
+    /** Fails unless all instances have the same table. */
+    private List<SimulatedInstance> hosts() {
+        Set<Set<PeerAddress>> tables = instances.stream()
+                .map(each -> each.placement.members().keySet().stream()
+                        .map(ActorLocation::address)
+                        .collect(Collectors.toSet()))
+                .collect(Collectors.toSet());
+        assertThat(tables).hasSize(1);
+        return instances.stream()
+                .filter(each -> tables.iterator().next().contains(each.address))
+                .toList();
+    }
+
+    private void runWhileChecking(Duration duration, Runnable check) {
+        for (long step = 0; step < duration.dividedBy(STEP); step++) {
+            run(STEP);
+            check.run();
+        }
     }
 
     private void startSettled(int count) {

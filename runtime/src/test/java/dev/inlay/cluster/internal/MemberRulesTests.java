@@ -25,7 +25,13 @@ class MemberRulesTests {
 
     private ClusterMember join(String appId, SimulatedClock.Process process) {
         ClusterMember member = new ClusterMember(
-                "member-" + members++, new AppIdentity(appId, ""), Mono.empty(), LEASE, 0, TimeSource.of(process));
+                "member-" + members++,
+                new AppIdentity(appId, ""),
+                false,
+                Mono.empty(),
+                LEASE,
+                0,
+                TimeSource.of(process));
         member.join(database.new Connection(process)).subscribe();
         clock.advance(SOME_ROUNDS);
         return member;

@@ -20,7 +20,7 @@ class MembershipTests {
 
     private final Store store = new Store();
     private final ClusterMember member = new ClusterMember(
-            "self", new AppIdentity("shop", ""), Mono.empty(), Duration.ofMillis(250), 0, TimeSource.system());
+            "self", new AppIdentity("shop", ""), false, Mono.empty(), Duration.ofMillis(250), 0, TimeSource.system());
 
     @Test
     void theLeaseIsRenewedWhileTheApplicationOccupiesTheSharedThreads() throws InterruptedException {

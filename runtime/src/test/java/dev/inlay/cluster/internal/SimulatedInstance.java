@@ -48,7 +48,7 @@ final class SimulatedInstance implements Placement.MoveListener {
         this.process = process;
         this.drainTime = drainTime;
         this.connection = database.new Connection(process);
-        this.member = new ClusterMember(id, APP, Mono.empty(), lease, POINTS, TimeSource.of(process));
+        this.member = new ClusterMember(id, APP, false, Mono.empty(), lease, POINTS, TimeSource.of(process));
         this.placement = member.placement();
         placement.onMove(this);
     }

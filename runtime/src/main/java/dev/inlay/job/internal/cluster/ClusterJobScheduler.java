@@ -18,6 +18,7 @@ import dev.inlay.job.internal.trigger.JobTimes;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.ScheduleJobRequest;
 import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobHandler;
 import dev.inlay.scheduler.JobHandlers;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobSchedulerException;
@@ -32,9 +33,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -68,6 +71,12 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
 
     private volatile @Nullable ClusterReplica replica;
     private volatile @Nullable JobStore opened;
+    private volatile boolean isClient;
+
+    // Guarded by this.
+    private Set<String> remindedTypes = Set.of();
+    private Set<String> excludedTypes = Set.of();
+    private @Nullable JobHandler reminders;
 
     /**
      * Connects to nothing yet.
@@ -81,6 +90,36 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
         super(app, gracePeriod, time);
         this.store = store.doOnNext(jobs -> opened = jobs);
         this.lease = lease;
+    }
+
+    /** Lets it store jobs without ever becoming a replica, so that it claims none. Must be called first. */
+    public void leaveTriggersToOthers() {
+        isClient = true;
+    }
+
+    /** A client gets no {@link #offer} that would tell whether it has tasks. */
+    @Override
+    public void start() {
+        if (isClient) {
+            prepareTaskInserts();
+        }
+    }
+
+    /** Leaves the reminders of these actor types to other instances, because this one may not reach their hosts. */
+    public synchronized void exclude(Set<String> actorTypes) {
+        excludedTypes = actorTypes;
+        if (reminders != null) {
+            deliverReminders(remindedTypes, reminders);
+        }
+    }
+
+    @Override
+    public synchronized void deliverReminders(Set<String> actorTypes, JobHandler handler) {
+        remindedTypes = actorTypes;
+        reminders = handler;
+        Set<String> accepted = new HashSet<>(actorTypes);
+        accepted.removeAll(excludedTypes);
+        super.deliverReminders(isClient ? Set.of() : accepted, handler);
     }
 
     @Override
@@ -102,6 +141,9 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
 
     @Override
     protected EmbeddedTriggers createTriggers(JobStore jobs, JobHandlers accepted) {
+        if (isClient) {
+            return new ClientTriggers(jobs, accepted, time);
+        }
         ClusterReplica created = new ClusterReplica(jobs, app, accepted, lease, time);
         replica = created;
         return created;
@@ -202,11 +244,15 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     public synchronized void offer(List<MethodOffer> offered) {
         super.offer(offered);
         if (offered.stream().anyMatch(MethodOffer::isDurable)) {
-            store.ofType(SqlJobStore.class)
-                    .flatMap(jobs -> jobs.taskInserts().prepare())
-                    .onErrorComplete()
-                    .subscribe();
+            prepareTaskInserts();
         }
+    }
+
+    private void prepareTaskInserts() {
+        store.ofType(SqlJobStore.class)
+                .flatMap(jobs -> jobs.taskInserts().prepare())
+                .onErrorComplete()
+                .subscribe();
     }
 
     private TaskInserts.NewTask newTask(Job task) {

@@ -1,0 +1,133 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.component.AppIdentity;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.job.internal.cluster.ClusterJobScheduler;
+import dev.inlay.job.internal.move.FormerCluster;
+import dev.inlay.placement.Placement;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/**
+ * An instance that is to run alone, but finds members of its application at its start. It would activate their actors a second time, and
+ * keep jobs where they do not look. So it uses their actors and their scheduler until the last of them has gone. Thread-safe.
+ */
+public final class Guest {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+
+    private final Cluster cluster;
+    private final ApplicationJobs jobs;
+    private final ClusterJobScheduler shared;
+    private final TimeSource time;
+    private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.UNDECIDED);
+    private final Mono<Void> decided = Mono.defer(this::decideOnce).cache();
+    private final Mono<Void> left = Mono.defer(this::leaveOnce).cache();
+
+    private volatile Set<String> typesOfMembers = Set.of();
+
+    private enum Phase {
+        UNDECIDED,
+        VISITING,
+        ALONE
+    }
+
+    /** Connects to nothing yet. */
+    public Guest(
+            ClusterSettings settings,
+            AppIdentity app,
+            String trustDomain,
+            ComponentHandle<ClusterStore> store,
+            Duration gracePeriod,
+            TimeSource time) {
+        this.cluster = new Cluster(
+                new ClusterSettings(settings.store(), settings.lease(), settings.keys(), true),
+                app,
+                trustDomain,
+                store,
+                time);
+        this.jobs = new ApplicationJobs(store, app);
+        this.shared = jobs.withoutTakeover(settings.lease(), gracePeriod, time);
+        this.time = time;
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    /** @param alone that of an instance without a cluster */
+    public Placement placement(Placement alone) {
+        return new GuestPlacement(this, alone, cluster.placement());
+    }
+
+    /** @param alone that of an instance without a cluster, which takes over the jobs of {@link #asSource} */
+    public JobScheduler scheduler(JobScheduler alone) {
+        return new GuestScheduler(this, alone, shared);
+    }
+
+    /** The visit ends before the jobs move, so that no new one stays behind. */
+    public FormerCluster asSource() {
+        return jobs.asSource(decide().then(jobs.members())
+                .flatMap(members -> members.isEmpty() ? left.thenReturn(false) : Mono.just(true)));
+    }
+
+    /** Looks for members, once. Never fails. */
+    public Mono<Void> decide() {
+        return Mono.defer(() -> isDecided() ? Mono.empty() : Handoff.fromCaller(decided, time.detachedScheduler()));
+    }
+
+    private Mono<Void> decideOnce() {
+        return jobs.members()
+                .filter(members -> !members.isEmpty())
+                .flatMap(members -> cluster.join().doOnSuccess(joined -> beginVisit(members)))
+                .doOnError(error -> LOG.warn(
+                        "This instance runs alone, although its application may have members in the cluster: {}",
+                        ErrorMessages.of(error)))
+                .onErrorComplete()
+                .doOnSuccess(done -> phase.compareAndSet(Phase.UNDECIDED, Phase.ALONE));
+    }
+
+    private void beginVisit(List<MemberDescription> members) {
+        typesOfMembers = members.stream().flatMap(MemberDescription::allTypes).collect(Collectors.toSet());
+        if (phase.compareAndSet(Phase.UNDECIDED, Phase.VISITING)) {
+            LOG.warn(
+                    "inlay.cluster.member is false, but the application has members in the cluster. Until the last of them has stopped, this instance"
+                            + " uses their actors, workflows and jobs; then it takes these over (cure for a command or a web tier: set inlay.cluster.role=client instead)");
+        }
+    }
+
+    boolean isDecided() {
+        return phase.get() != Phase.UNDECIDED;
+    }
+
+    public boolean isVisiting() {
+        return phase.get() == Phase.VISITING;
+    }
+
+    /** Whether the members host an actor type. One that they lack stays in this instance. */
+    boolean isRemote(String type) {
+        return isVisiting() && typesOfMembers.contains(type);
+    }
+
+    /** Ends the visit. Must be called while the store is open. Never fails. */
+    public Mono<Void> leave() {
+        return left;
+    }
+
+    /** Leaving changes the placement of the cluster, which wakes the calls that wait for a host. */
+    private Mono<Void> leaveOnce() {
+        phase.set(Phase.ALONE);
+        return Mono.when(cluster.leave(), shared.close());
+    }
+}

@@ -1,0 +1,137 @@
+package dev.inlay.cluster.internal;
+
+import dev.inlay.job.internal.cluster.ClusterJobScheduler;
+import dev.inlay.job.internal.control.ControlCall;
+import dev.inlay.job.internal.control.JobControl;
+import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.scheduler.FailedTriggers;
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobHandler;
+import dev.inlay.scheduler.JobKey;
+import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.scheduler.JobTarget;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Keeps the jobs of a {@link Guest} in the cluster during its visit. Both schedulers trigger jobs meanwhile. Thread-safe. */
+record GuestScheduler(Guest guest, JobScheduler alone, ClusterJobScheduler shared)
+        implements JobScheduler, JobControl, MethodOffer.Receiver {
+
+    private JobScheduler current() {
+        return guest.isVisiting() ? shared : alone;
+    }
+
+    private Mono<JobScheduler> decided() {
+        return guest.decide().then(Mono.fromSupplier(this::current));
+    }
+
+    /** The members could not deliver the reminders of a type that they lack. */
+    private Mono<JobScheduler> of(JobTarget target) {
+        return decided()
+                .map(current ->
+                        target instanceof JobTarget.Actor actor && !guest.isRemote(actor.type()) ? alone : current);
+    }
+
+    @Override
+    public void start() {
+        alone.start();
+    }
+
+    @Override
+    public Mono<Void> schedule(Job job, boolean overwrite) {
+        return of(job.key().target()).flatMap(scheduler -> scheduler.schedule(job, overwrite));
+    }
+
+    @Override
+    public Mono<Job> get(JobKey key) {
+        return of(key.target()).flatMap(scheduler -> scheduler.get(key));
+    }
+
+    @Override
+    public @Nullable Instant nextTime(Job job) {
+        return current().nextTime(job);
+    }
+
+    @Override
+    public Mono<Void> delete(JobKey key) {
+        return of(key.target()).flatMap(scheduler -> scheduler.delete(key));
+    }
+
+    @Override
+    public Flux<Job> list(JobTarget target) {
+        return of(target).flatMapMany(scheduler -> scheduler.list(target));
+    }
+
+    @Override
+    public Mono<Void> deleteAll(JobTarget target, String namePrefix) {
+        return of(target).flatMap(scheduler -> scheduler.deleteAll(target, namePrefix));
+    }
+
+    @Override
+    public <Q, A> Mono<A> call(ControlCall<Q, A> operation, Q request) {
+        return decided().flatMap(scheduler -> Objects.requireNonNull(scheduler.extension(JobControl.class))
+                .call(operation, request));
+    }
+
+    @Override
+    public void offer(List<MethodOffer> methods) {
+        Objects.requireNonNull(alone.extension(MethodOffer.Receiver.class)).offer(methods);
+        shared.offer(methods);
+    }
+
+    /** The runtime has started by now, so the visit is decided. The members may lack a method that this instance has. */
+    @Override
+    public void startJobs(JobHandler handler) {
+        alone.startJobs(handler);
+        if (guest.isVisiting()) {
+            shared.startJobs(handler);
+        }
+    }
+
+    @Override
+    public Mono<Void> stopJobs() {
+        return Mono.when(alone.stopJobs(), shared.stopJobs());
+    }
+
+    @Override
+    public void deliverReminders(Set<String> actorTypes, JobHandler handler) {
+        alone.deliverReminders(actorTypes, handler);
+    }
+
+    @Override
+    public FailedTriggers failedTriggers() {
+        return current().failedTriggers();
+    }
+
+    @Override
+    public void onFailedTrigger(Consumer<JobKey> listener) {
+        alone.onFailedTrigger(listener);
+        shared.onFailedTrigger(listener);
+    }
+
+    @Override
+    public Mono<String> epoch() {
+        return alone.epoch();
+    }
+
+    @Override
+    public boolean isShared() {
+        return current().isShared();
+    }
+
+    @Override
+    public Mono<Void> reload() {
+        return alone.reload();
+    }
+
+    @Override
+    public Mono<Void> close() {
+        return Mono.when(alone.close(), shared.close());
+    }
+}

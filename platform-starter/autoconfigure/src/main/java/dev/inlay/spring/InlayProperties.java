@@ -553,9 +553,11 @@ public record InlayProperties(
      * @param metadata Settings of the cluster's component by name, such as tablePrefix, or a connection other than the
      *     application's. The default components use that connection, too.
      * @param member Whether this instance joins the cluster. If not, it runs alone with the same default components, and takes the
-     *     application's jobs and reminders out of the cluster.
+     *     application's jobs and reminders out of the cluster when the last member has stopped.
      * @param initTimeout Time that the start waits for the cluster's database. Instances that start together also wait this long for
      *     the one that creates the tables. A refused login is repeated for only 7 seconds, unless this time is above the default.
+     * @param role What this instance does in the cluster. A client hosts no actors, workflows, activities, jobs, listeners or input
+     *     bindings: the work that it starts runs in the other instances.
      */
     public record Cluster(
             @Nullable Store store,
@@ -563,10 +565,23 @@ public record InlayProperties(
             @Nullable String sslBundle,
             @DefaultValue Map<String, String> metadata,
             @DefaultValue("true") boolean member,
-            @DefaultValue("30s") Duration initTimeout) {
+            @DefaultValue("30s") Duration initTimeout,
+            @DefaultValue("host") Role role) {
 
+        /** Binds the properties. */
         @ConstructorBinding
         public Cluster {}
+
+        /** Settings of a host. */
+        public Cluster(
+                @Nullable Store store,
+                Duration lease,
+                @Nullable String sslBundle,
+                Map<String, String> metadata,
+                boolean member,
+                Duration initTimeout) {
+            this(store, lease, sslBundle, metadata, member, initTimeout, Role.HOST);
+        }
 
         /** Settings with the default init timeout. */
         public Cluster(
@@ -576,6 +591,14 @@ public record InlayProperties(
                 Map<String, String> metadata,
                 boolean member) {
             this(store, lease, sslBundle, metadata, member, ClusterDefaults.INIT_TIMEOUT);
+        }
+
+        /** What an instance does in a cluster. */
+        public enum Role {
+            /** It takes its share of the actors and of the background work. */
+            HOST,
+            /** It only starts work, as a command or a web tier does. */
+            CLIENT
         }
 
         /** The databases that can keep a cluster. */

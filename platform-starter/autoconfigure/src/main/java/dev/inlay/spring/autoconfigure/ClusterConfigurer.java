@@ -75,7 +75,8 @@ final class ClusterConfigurer {
                 ? BundleKeys.of(
                         bundle, context.getBeanProvider(SslBundles.class).getIfAvailable())
                 : null;
-        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys)).leaveCluster(!mapper.isClusterMember());
+        builder.cluster(new ClusterSettings(cluster, settings.lease(), keys, mapper.isClusterClient()))
+                .leaveCluster(!mapper.isClusterMember());
         components.defaults().forEach(builder::defaultComponent);
     }
 

@@ -79,6 +79,13 @@ final class RuntimePropertiesMapper {
         InlayRuntimes.Builder builder = InlayRuntimes.builder(runtimeOptions(app))
                 .defaultStore(properties.state().defaultStore())
                 .defaultActorStore(properties.state().defaultStore());
+        if (isClusterClient() && !isClusterMember()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "inlay.cluster.role",
+                    "client",
+                    "A client needs a cluster that does its work. Set inlay.cluster.store, and neither inlay.cluster.member=false nor"
+                            + " a control plane; or remove the role.");
+        }
         if (hasNameResolver() || !isClusterMember()) {
             builder.defaultNameResolver(nameResolver());
         }
@@ -123,6 +130,11 @@ final class RuntimePropertiesMapper {
                 && !properties.kubernetes().enabled()
                 && service(properties.actors().placementAddress()).mode() != ServiceAddresses.Mode.REMOTE
                 && service(properties.actors().schedulerAddress()).mode() != ServiceAddresses.Mode.REMOTE;
+    }
+
+    /** Whether the instance is to host nothing. An isolated one has nobody else to do its work. */
+    boolean isClusterClient() {
+        return properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT && !properties.isolated();
     }
 
     /** Whether an actor can be in another instance. */

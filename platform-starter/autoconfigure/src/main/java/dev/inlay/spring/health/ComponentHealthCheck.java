@@ -93,6 +93,13 @@ public final class ComponentHealthCheck {
             return new ComponentHealth(store.status(), details);
         }
         details.put("hasLease", cluster.hasLease());
+        if (!cluster.hasLease()) {
+            details.put("secondsWithoutLease", cluster.timeWithoutLease().toSeconds());
+        }
+        // Stays up: all but actors works, and without a network between instances a new one would never become healthy.
+        if (cluster.warning() != null) {
+            details.put("warning", cluster.warning());
+        }
         details.put("members", cluster.members().size());
         String problem = cluster.problem();
         if (problem != null) {

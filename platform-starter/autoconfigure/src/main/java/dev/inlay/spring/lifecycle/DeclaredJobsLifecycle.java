@@ -2,8 +2,10 @@ package dev.inlay.spring.lifecycle;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.scheduler.JobSchedulerException;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.job.JobMethods;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -41,7 +43,13 @@ public final class DeclaredJobsLifecycle implements RunningLifecycle, Applicatio
         if (event.getApplicationContext() == context) {
             runtime.ifAvailable(available -> {
                 methods.configure(available);
-                apply(available.client(DeclaredJobs.class));
+                ClusterStatus cluster = available.clusterStatus();
+                // A command of another version must not replace the schedules of the instances that run the jobs.
+                if (cluster == null
+                        || context.getBean(InlayProperties.class).cluster().role()
+                                != InlayProperties.Cluster.Role.CLIENT) {
+                    apply(available.client(DeclaredJobs.class));
+                }
             });
         }
     }

@@ -75,7 +75,13 @@ public final class ServingLifecycle implements RunningLifecycle, ApplicationList
         runtime.serve(channel)
                 .then(runtime.startInbound(AppHealth.alwaysHealthy()))
                 .block();
-        LOG.info("Serving calls of app id '{}' on {}", runtime.app().appId(), runtime.internalAddress());
+        if (runtime.internalAddress() == null) {
+            LOG.info(
+                    "This instance of '{}' is a client: other instances run its actors and its background work",
+                    runtime.app().appId());
+        } else {
+            LOG.info("Serving calls of app id '{}' on {}", runtime.app().appId(), runtime.internalAddress());
+        }
         LOG.debug(
                 "The main thread waited {} ms for serving",
                 time.since(startTime).toMillis());

@@ -13,6 +13,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -54,5 +55,14 @@ class ClusterHealthTests {
 
         assertThat(check.components()).containsExactly(NAME);
         assertThat(health()).isEqualTo(new ComponentHealth("UP", Map.of("warning", "Set inlay.cluster.store")));
+    }
+
+    @Test
+    void aMemberTellsForHowLongItHasHadNoLease() {
+        when(runtime.clusterStatus())
+                .thenReturn(new ClusterStatus(false, List.of(), "refused", null, Set.of(), Duration.ofMinutes(10)));
+
+        assertThat(health().status()).isEqualTo("DOWN");
+        assertThat(health().details()).containsEntry("secondsWithoutLease", 600L);
     }
 }

@@ -173,6 +173,18 @@ class ClusterSettingsTests {
     }
 
     @Test
+    void aClientNeedsAClusterUnlessItIsIsolated() {
+        String client = "inlay.cluster.role=client";
+        for (ApplicationContextRunner application : List.of(
+                application(client), application(POSTGRES).withPropertyValues(client, "inlay.cluster.member=false"))) {
+            application.run(
+                    context -> assertThat(context).getFailure().hasMessageContaining("A client needs a cluster"));
+        }
+        application(client, "inlay.isolated=true")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
     void anIsolatedApplicationNeedsNoDatabase() {
         application("inlay.cluster.store=postgresql", "inlay.isolated=true").run(context -> {
             assertThat(components(context)).noneMatch(name -> name.contains("postgresql"));

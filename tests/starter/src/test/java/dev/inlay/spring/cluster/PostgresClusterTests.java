@@ -119,6 +119,7 @@ class PostgresClusterTests {
                         "--spring.reactor.netty.shutdown-quiet-period=0s",
                         "--server.port=0",
                         "--management.health.redis.enabled=false",
+                        "--management.endpoint.health.probes.enabled=true",
                         "--management.endpoint.health.show-details=always",
                         "--management.endpoints.web.exposure.include=health,inlay"));
         return applications.getFirst();
@@ -193,6 +194,25 @@ class PostgresClusterTests {
         assertThat(visitAll(worker)).containsOnly(new Visit("b", 3));
         assertThat(ShopApplication.CALLS).containsExactlyInAnyOrder("event tea", "job", "reminder ann");
         assertThat(home).as("has no local files").isEmptyDirectory();
+    }
+
+    /** An outage of the database would otherwise restart all instances, or take them all out of the load balancer. */
+    @Test
+    void withoutALeaseHealthIsDownAndBothProbesStayUp() throws IOException {
+        ConfigurableApplicationContext shop = start(ShopApplication.class, "shop", "a");
+        ActuatorClient actuator = new ActuatorClient(shop);
+
+        postgres.close();
+        await().atMost(LIMIT)
+                .until(() -> !shop.getBean(InlayRuntime.class).clusterStatus().hasLease());
+
+        actuator.get(503, "/health/inlay/inlay-cluster")
+                .jsonPath("details.secondsWithoutLease")
+                .isNumber()
+                .jsonPath("details.problem")
+                .isNotEmpty();
+        actuator.get(200, "/health/readiness");
+        actuator.get(200, "/health/liveness");
     }
 
     @Test

@@ -74,6 +74,10 @@ public final class BackgroundLifecycle
                 || event.getSpringApplication().isKeepAlive()) {
             return;
         }
+        if (properties.cluster().role() == InlayProperties.Cluster.Role.CLIENT) {
+            // It has no background work to stay for.
+            return;
+        }
         Boolean chosen = properties.background().keepAlive();
         if (Objects.requireNonNullElse(chosen, known.hasNewApi())) {
             Thread thread = new Thread(this::awaitClose, "inlay-keep-alive");

@@ -10,6 +10,7 @@ import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
+import dev.inlay.job.internal.replica.DatabaseClock;
 import dev.inlay.peer.NameResolver;
 import dev.inlay.peer.PeerAddress;
 import dev.inlay.peer.PeerCredentials;
@@ -18,6 +19,7 @@ import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.state.ActorStore;
+import dev.inlay.time.TimeSource;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import reactor.core.publisher.Mono;
 final class ClusterTopology implements Topology {
 
     private final AppIdentity app;
+    private final DatabaseClock clock;
     private final Cluster cluster;
     private final JobScheduler scheduler;
     private final boolean isClient;
@@ -40,13 +43,14 @@ final class ClusterTopology implements Topology {
         if (builder.meters != null) {
             ClusterMeters.register(cluster::status, builder.meters);
         }
-        this.scheduler = new ApplicationJobs(store, app)
+        this.clock = DatabaseClock.of(builder.time, Mono.defer(store::whenReady).flatMap(ClusterStore::now));
+        this.scheduler = new ApplicationJobs(store, app, clock.start())
                 .scheduler(
                         new ActorStore(registry, builder.defaultActorStore),
                         cluster,
                         settings,
                         builder.options.gracePeriod(),
-                        builder.time);
+                        clock.time());
     }
 
     static ComponentHandle<ClusterStore> store(ClusterSettings settings, ComponentRegistry registry) {
@@ -62,6 +66,11 @@ final class ClusterTopology implements Topology {
     @Override
     public JobScheduler scheduler() {
         return scheduler;
+    }
+
+    @Override
+    public TimeSource sharedTime(TimeSource local) {
+        return clock.time();
     }
 
     @Override
@@ -82,7 +91,7 @@ final class ClusterTopology implements Topology {
 
     @Override
     public Mono<Void> join() {
-        return cluster.join();
+        return cluster.join().then(clock.start());
     }
 
     @Override
@@ -97,7 +106,7 @@ final class ClusterTopology implements Topology {
 
     @Override
     public Mono<Void> leave() {
-        return cluster.leave();
+        return cluster.leave().doFirst(clock::stop);
     }
 
     @Override

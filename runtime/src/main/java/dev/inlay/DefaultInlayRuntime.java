@@ -136,7 +136,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
                         policies,
                         telemetry,
                         new GuardedCodec(builder.codec),
-                        builder.time,
+                        topology.sharedTime(builder.time),
                         () -> channel,
                         builder.disabledInitEndpoints,
                         Pipelines.of(plan.manifests().configuration(), registry).app(),

@@ -15,6 +15,8 @@ import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import java.util.function.Function;
+import dev.inlay.time.TimeSource;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.LoopResources;
@@ -47,6 +49,11 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
 
     /** Stores and triggers jobs and reminders. */
     JobScheduler scheduler();
+
+    /** For the times that other instances read, such as due times. */
+    default TimeSource sharedTime(TimeSource local) {
+        return local;
+    }
 
     /** For the internal port and for calls of other instances. */
     PeerCredentials credentials();

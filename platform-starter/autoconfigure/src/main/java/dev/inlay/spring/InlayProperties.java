@@ -758,7 +758,7 @@ public record InlayProperties(
      * @param daprReminders Whether to write the reminders that Dapr's sidecar needs to continue a workflow. Enable it while
      *     daprd runs workflows of the same app id, or may take them over. Workflows are slower with it.
      * @param retention How long a workflow is kept after its end. Then it is purged, and its id is free. By default it is kept until
-     *     it is purged by a call. Applies to workflows that end afterwards.
+     *     it is purged by a call. Applies to workflows that end afterwards, and with WorkflowClient.applyRetention() to earlier ones.
      * @param queues Queues of workflow classes by name.
      * @param strict Whether a value that would not arrive as it was sent is refused, and whether an unreadable type, an
      *     annotation without an effect or a catch block that cannot run stops the start. Otherwise these cause warnings. Defaults

@@ -28,11 +28,17 @@ public final class ApplicationJobs {
 
     /** Connects to nothing yet. */
     public ApplicationJobs(ComponentHandle<ClusterStore> store, AppIdentity app) {
+        this(store, app, Mono.empty());
+    }
+
+    /** @param preparation precedes each use of the jobs, once the store is ready */
+    public ApplicationJobs(ComponentHandle<ClusterStore> store, AppIdentity app, Mono<Void> preparation) {
         String type = store.context().type();
         this.store = store;
         this.app = app;
         this.location = SchedulerLocation.ofCluster(type.substring(type.indexOf('.') + 1));
-        this.jobs = Mono.defer(store::whenReady).map(this::open);
+        this.jobs =
+                Mono.defer(store::whenReady).flatMap(preparation::thenReturn).map(this::open);
     }
 
     private synchronized JobStore open(ClusterStore ready) {

@@ -3,11 +3,15 @@ package dev.inlay.cluster.internal;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentCategory;
 import dev.inlay.job.internal.store.JobStore;
+import java.time.Instant;
 import reactor.core.publisher.Mono;
 
 /** The database through which instances form a cluster. */
 @ComponentCategory("cluster")
 public interface ClusterStore extends Component, MemberStore {
+
+    /** Reads the clock of the database. */
+    Mono<Instant> now();
 
     /** A text that all members share, such as their keys; empty if there is none. */
     Mono<String> document(String name);

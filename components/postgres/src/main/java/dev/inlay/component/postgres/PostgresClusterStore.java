@@ -7,10 +7,12 @@ import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
+import dev.inlay.job.internal.sql.PostgresTime;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -180,6 +182,11 @@ final class PostgresClusterStore implements ClusterStore {
                         id,
                         row.require(2, String.class),
                         new Acknowledgement(row.require(3, Long.class), row.require(4, String.class))));
+    }
+
+    @Override
+    public Mono<Instant> now() {
+        return PostgresTime.of(database);
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.job.internal.store.JobStore;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,6 +79,11 @@ final class RedisClusterStore implements ClusterStore {
             rows.sort(Comparator.comparing(Row::id));
             return new Snapshot(version, rows);
         });
+    }
+
+    @Override
+    public Mono<Instant> now() {
+        return run("now").map(reply -> Instant.EPOCH.plus(reply.number(), ChronoUnit.MICROS));
     }
 
     @Override

@@ -84,6 +84,11 @@ function operations.list()
   return reply
 end
 
+function operations.now()
+  local _, micros = clock()
+  return {text(micros)}
+end
+
 function operations.document(name)
   local content = redis.call('HGET', documents, name)
   return content and {content} or {}

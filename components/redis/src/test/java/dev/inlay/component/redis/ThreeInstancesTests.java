@@ -13,6 +13,8 @@ import dev.inlay.InlayRuntimes;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.cluster.ClusterSettings;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobOptions;
 import dev.inlay.job.RawJobClient;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.scheduler.Job;
@@ -20,9 +22,11 @@ import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,8 +78,11 @@ class ThreeInstancesTests {
 
     /** The jobs {@code long} and {@code lost} run until they are released. */
     private InlayRuntime start(String name) {
+        // The first clock is ahead and the last one behind, which must change nothing.
+        Duration skew = Duration.ofMinutes(2).multipliedBy(1L - Integer.parseInt(name));
         Map<String, String> metadata = Map.of("redisHost", redis.address());
         InlayRuntimes.Builder member = InlayRuntimes.builder(options("shop"))
+                .time(TimeSource.system().withClock(() -> Instant.now().plus(skew)))
                 .factories(List.of(new RedisClusterStoreFactory()))
                 .defaultActorStore("statestore")
                 .component(manifest("statestore", "state.redis", metadata))
@@ -147,6 +154,24 @@ class ThreeInstancesTests {
 
         runtimes.stop(instances.get(Integer.parseInt(host)));
         assertThat(hostOfCart(other)).isNotEqualTo(host);
+    }
+
+    @Test
+    void delaysCountByTheClockOfTheDatabase() {
+        for (int instance = 0; instance < 3; instance++) {
+            String name = "later-" + instance;
+            JobClient jobs = instances.get(instance).client(JobClient.class);
+            Instant before = Instant.now();
+
+            jobs.schedule(name, JobOptions.after(Duration.ofSeconds(100)), null).block(LIMIT);
+
+            assertThat(Objects.requireNonNull(jobs.status(name).block(LIMIT)).nextTime())
+                    .isBetween(before.plusSeconds(90), Instant.now().plusSeconds(101));
+        }
+        schedule(0, "soon", 3);
+        until(() -> receivers("job/soon").size() == 3);
+
+        assertThat(calls).noneMatch(call -> call.path().contains("later"));
     }
 
     @Test

@@ -218,6 +218,18 @@ public abstract class ClusterStoreKit implements ComponentRules {
     }
 
     @Test
+    final void the_time_is_that_of_the_database() throws Exception {
+        ClusterStore ahead = create(cluster, TimeSource.of(new ShiftedClock(Duration.ofDays(1))));
+        await(ahead.init());
+        Instant before = TimeSource.system().now();
+
+        Instant read = result(ahead.now());
+
+        assertThat(read)
+                .isBetween(before.minusSeconds(1), TimeSource.system().now().plusSeconds(1));
+    }
+
+    @Test
     final void a_member_is_either_renewed_or_evicted() {
         for (int round = 0; round < 10; round++) {
             List<String> late =

@@ -12,6 +12,7 @@ import dev.inlay.error.AddressUnavailableException;
 import dev.inlay.identity.IdentityTls;
 import dev.inlay.identity.PeerMatchers;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.replica.DatabaseClock;
 import dev.inlay.job.internal.replica.Membership;
@@ -166,16 +167,12 @@ final class SchedulerServer implements SmartLifecycle {
     }
 
     private Disposable trimRegularly() {
-        return Flux.interval(TRIM_INTERVAL, time.scheduler())
-                .onBackpressureDrop()
-                .concatMap(
-                        tick -> store.failedTriggers()
-                                .trim(JobKeys.FAILED, ALL_FAILED, clock.time().now())
-                                .then(store.documents()
-                                        .expire(clock.time().now())
-                                        .onErrorComplete()),
-                        0)
-                .subscribe();
+        return ExpiryCleanup.repeat(
+                TRIM_INTERVAL,
+                Mono.defer(() -> store.failedTriggers()
+                        .trim(JobKeys.FAILED, ALL_FAILED, clock.time().now())
+                        .then(store.documents().expire(clock.time().now()))),
+                time);
     }
 
     private ServerCredentials credentials() {

@@ -21,16 +21,21 @@ public record ExpiryCleanup(LongFunction<Mono<Long>> claim, Mono<Boolean> delete
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryCleanup.class);
 
     /** Instances that live shorter than the interval must clean up, too. */
-    private static final Duration FIRST = Duration.ofMinutes(1);
+    private static final Duration FIRST = Duration.ofSeconds(15);
 
     /** @param interval zero or less for never */
     public Disposable schedule(String store, Duration interval, TimeSource time) {
         if (interval.toMillis() <= 0) {
             return Disposables.disposed();
         }
+        return repeat(interval, Mono.defer(() -> run(store, interval)), time);
+    }
+
+    /** Runs a cleanup of any kind soon after the start, and then in each interval, also after a failure. */
+    public static Disposable repeat(Duration interval, Mono<?> cleanup, TimeSource time) {
         return Flux.interval(interval.compareTo(FIRST) < 0 ? interval : FIRST, interval, time.scheduler())
                 .onBackpressureDrop()
-                .flatMap(tick -> run(store, interval), 1)
+                .flatMap(tick -> cleanup.onErrorComplete(), 1)
                 .subscribe();
     }
 

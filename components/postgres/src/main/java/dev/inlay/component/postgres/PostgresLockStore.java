@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.lock.LockStore;
@@ -95,10 +96,7 @@ final class PostgresLockStore implements LockStore {
     public Mono<Void> init() {
         Mono<Void> cleanUp = database.update(CLEAN_UP.formatted(table)).then();
         return server.migrate(format(table), List.of(), table + "_version, " + table)
-                .doOnSuccess(done -> cleanup.update(Mono.delay(CLEANUP_INTERVAL, time.scheduler())
-                        .then(cleanUp.onErrorComplete())
-                        .repeat()
-                        .subscribe()));
+                .doOnSuccess(done -> cleanup.update(ExpiryCleanup.repeat(CLEANUP_INTERVAL, cleanUp, time)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;
@@ -7,10 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Deletes the rows of an application that are older than their retention, each hour. Thread-safe. */
+/** Deletes the rows of an application that are older than their retention, after the start and each hour. Thread-safe. */
 final class RowExpiry {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowExpiry.class);
@@ -37,10 +37,7 @@ final class RowExpiry {
     }
 
     void start() {
-        cleanup.update(Flux.interval(INTERVAL, time.scheduler())
-                .onBackpressureDrop()
-                .concatMap(tick -> deleteOld(), 0)
-                .subscribe());
+        cleanup.update(ExpiryCleanup.repeat(INTERVAL, Mono.defer(this::deleteOld), time));
     }
 
     Mono<Void> deleteOld() {
@@ -67,6 +64,7 @@ final class RowExpiry {
     }
 
     void stop() {
-        cleanup.dispose();
+        // Not dispose, because a context can be started again.
+        cleanup.update(Disposables.disposed());
     }
 }

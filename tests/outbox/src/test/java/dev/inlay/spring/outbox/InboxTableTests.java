@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyMap;
 import static org.mockito.ArgumentMatchers.anyString;
@@ -24,6 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 class InboxTableTests {
 
@@ -73,6 +75,28 @@ class InboxTableTests {
         ArgumentCaptor<String> definition = ArgumentCaptor.captor();
         verify(database, atLeastOnce()).update(definition.capture(), anyMap());
         assertThat(definition.getAllValues().get(0)).endsWith(" COLLATE utf8mb4_bin");
+    }
+
+    @Test
+    void old_ids_are_deleted_soon_after_each_start() {
+        DataSource source = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        JdbcTemplate table = new JdbcTemplate(source);
+        VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+        clock.advanceTimeBy(Duration.ofDays(30));
+        try (JdbcDatabase jdbc = new JdbcDatabase(source, false, true)) {
+            InboxTable real =
+                    new InboxTable(jdbc, "shop", "inlay_inbox", true, Duration.ofDays(7), TimeSource.of(clock));
+            for (int start = 0; start < 2; start++) {
+                real.start().block(LIMIT);
+                table.update("INSERT INTO inlay_inbox (app, id, handled_at) VALUES ('shop', 'old', 1)");
+
+                clock.advanceTimeBy(Duration.ofSeconds(15));
+
+                await().atMost(LIMIT).until(() -> table.queryForList("SELECT id FROM inlay_inbox")
+                        .isEmpty());
+                real.stop().block(LIMIT);
+            }
+        }
     }
 
     @Test

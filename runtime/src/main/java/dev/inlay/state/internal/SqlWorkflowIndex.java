@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import reactor.core.publisher.Mono;
 
@@ -53,6 +54,9 @@ public final class SqlWorkflowIndex implements WorkflowIndex {
     private final Connections connections;
     private final Predicate<Throwable> isUnusable;
 
+    /** The tombstones before this time are deleted. While vacuum is held back, each search would read them again. */
+    private final AtomicLong firstTombstone = new AtomicLong(Long.MIN_VALUE);
+
     /** @param isUnusable whether a failure means that a right, table or column is missing */
     public SqlWorkflowIndex(
             WorkflowTables tables, String app, Connections connections, Predicate<Throwable> isUnusable) {
@@ -73,6 +77,8 @@ public final class SqlWorkflowIndex implements WorkflowIndex {
 
     @Override
     public Mono<Set<Long>> write(List<Change> changes, Instant now) {
+        // The clock may have been set back.
+        firstTombstone.accumulateAndGet(WorkflowRow.micros(now), Math::min);
         long bytes = changes.stream().mapToLong(Change::bytes).sum();
         return reported(connections.transaction(bytes, session -> statements.write(session, changes, now)));
     }
@@ -84,7 +90,9 @@ public final class SqlWorkflowIndex implements WorkflowIndex {
 
     @Override
     public Mono<Void> deleteTombstones(Instant before) {
-        return reported(connections.transaction(0, session -> statements.deleteTombstones(session, before)))
+        return reported(connections.transaction(
+                        0, session -> statements.deleteTombstones(session, firstTombstone.get(), before)))
+                .doOnNext(firstTombstone::set)
                 .then();
     }
 

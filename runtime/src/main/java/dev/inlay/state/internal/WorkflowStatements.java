@@ -225,19 +225,25 @@ record WorkflowStatements(WorkflowTables tables, String app) {
                 tags);
     }
 
-    /** Returns how many it has found. */
-    int deleteTombstones(Session session, Instant before) throws SQLException {
-        List<List<Object>> keys = session.query(
-                "select instance_id, revision from " + tables.rows() + " where app = ? and purged_at < ? limit "
+    /** Deletes the oldest ones from a time on, and returns the time to go on from. Both are in microseconds. */
+    long deleteTombstones(Session session, long from, Instant before) throws SQLException {
+        record Tombstone(String id, long revision, long purgedAt) {}
+        List<Tombstone> found = session.query(
+                "select instance_id, revision, purged_at from " + tables.rows()
+                        + " where app = ? and purged_at >= ? and purged_at < ? order by purged_at limit "
                         + WorkflowIndex.MAX_BATCH,
-                row -> List.<Object>of(app, row.require(0, String.class), row.require(1, Long.class)),
+                row -> new Tombstone(
+                        row.require(0, String.class), row.require(1, Long.class), row.require(2, Long.class)),
                 app,
+                from,
                 WorkflowRow.micros(before));
         batch(
                 session,
                 "delete from " + tables.rows() + " where app = ? and instance_id = ? and revision = ?",
-                keys,
-                key -> key);
-        return keys.size();
+                found,
+                each -> List.of(app, each.id(), each.revision()));
+        return found.size() < WorkflowIndex.MAX_BATCH
+                ? WorkflowRow.micros(before)
+                : found.get(found.size() - 1).purgedAt();
     }
 }

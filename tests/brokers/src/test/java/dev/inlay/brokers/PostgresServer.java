@@ -57,6 +57,7 @@ public final class PostgresServer implements AutoCloseable {
                 .setPGStartupWait(START_LIMIT)
                 // The default would lose the last transactions in a crash.
                 .setServerConfig("synchronous_commit", "on")
+                .setServerConfig("shared_preload_libraries", "pg_stat_statements")
                 .start();
     }
 

@@ -1,5 +1,7 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.internal.sql.VacuumWatch;
+
 /**
  * The statements for the tables of {@link Schema}. All times are those of the server.
  *
@@ -9,6 +11,8 @@ package dev.inlay.component.postgres;
  * @param group creates a consumer group if it does not exist, and returns its number
  * @param insert stores messages for each group of their topics, and sends one notification with the numbers of these groups
  * @param take leases messages that wait, of each lane the first one, and reads those that follow
+ * @param takeAboveFloors the same with the {@link MessageFloors.Floor} as $7 to $10
+ * @param takeOfShortBacklog the same for a floor that few messages follow
  * @param delete removes messages that are done
  * @param postpone sets when messages can be taken again
  * @param count counts the messages of a group
@@ -20,6 +24,8 @@ record MessageStatements(
         String group,
         String insert,
         String take,
+        String takeAboveFloors,
+        String takeOfShortBacklog,
         String delete,
         String postpone,
         String count,
@@ -66,20 +72,9 @@ record MessageStatements(
      */
     private static final String TAKE = """
             with recursive due as (
-              select id, :size from :messages where group_id = $1 and due_at <= now()
+              select id, :size from :messages where group_id = $1 and due_at <= now():dueFloor
               order by due_at limit ($2::integer + 1) / 2 for update skip locked),
-            walk (lane, id, is_second_half) as (
-              select $4::integer, null::bigint, false
-              union all
-              select next.* from walk cross join lateral (
-                (select m.lane, m.id, walk.is_second_half from :messages m
-                 where m.group_id = $1 and m.due_at is null and m.lane > walk.lane order by m.lane, m.id limit 1)
-                union all
-                (select m.lane, m.id, true from :messages m
-                 where m.group_id = $1 and m.due_at is null and m.lane is not null and not walk.is_second_half
-                 order by m.lane, m.id limit 1)
-                limit 1) next
-              where not next.is_second_half or next.lane <= $4),
+            :walk,
             firsts as (
               select m.* from walk cross join lateral (
                 select id, :size from :messages
@@ -88,7 +83,7 @@ record MessageStatements(
                 select 1 from :messages busy where busy.group_id = $1 and busy.lane = walk.lane and busy.due_at is not null)
               limit $2),
             independent as (
-              select id, :size from :messages where group_id = $1 and due_at is null and lane is null
+              select id, :size from :messages where group_id = $1 and due_at is null and lane is null:newFloor
               order by id limit $2 for update skip locked),
             taken as (
               update :messages set due_at = now() + $3 * interval '1 second', attempts = attempts + 1
@@ -110,6 +105,27 @@ record MessageStatements(
             select id as first, id, attempts, coalesce(expires_at <= now(), false), metadata, data from taken
             union all
             select first, id, attempts, coalesce(expires_at <= now(), false), metadata, data from followers""";
+
+    private static final String WALK = """
+            walk (lane, id, is_second_half) as (
+              select $4::integer, null::bigint, false
+              union all
+              select next.* from walk cross join lateral (
+                (select m.lane, m.id, walk.is_second_half from :messages m
+                 where m.group_id = $1 and m.due_at is null and m.lane > walk.lane:laneFloor order by m.lane, m.id limit 1)
+                union all
+                (select m.lane, m.id, true from :messages m
+                 where m.group_id = $1 and m.due_at is null and m.lane is not null and not walk.is_second_half:laneFloor
+                 order by m.lane, m.id limit 1)
+                limit 1) next
+              where not next.is_second_half or next.lane <= $4)""";
+
+    /** Reads the primary key, because the dead entries in the index of the lanes are not in one place. */
+    private static final String WALK_BY_ID = """
+            walk as materialized (
+              select lane, min(id) as id
+              from (select lane, id, due_at from :messages m where group_id = $1:laneFloor order by id offset 0) recent
+              where due_at is null and lane is not null group by lane order by 2)""";
 
     private static final String DELETE = "delete from :messages " + OF_ROWS;
 
@@ -140,13 +156,26 @@ record MessageStatements(
         return new MessageStatements(
                 in(schema, GROUP),
                 in(schema, INSERT),
-                in(schema, TAKE),
+                in(schema, TAKE.replace(":walk", WALK).replaceAll(":(new|lane|due)Floor", "")),
+                in(schema, aboveFloors(WALK)),
+                in(schema, aboveFloors(WALK_BY_ID)),
                 in(schema, DELETE),
                 in(schema, POSTPONE),
                 in(schema, "select count(*) " + OF_GROUP),
                 in(schema, USAGE),
                 in(schema, PEEK),
                 in(schema, EXPIRE));
+    }
+
+    private static String aboveFloors(String walk) {
+        return TAKE.replace(":walk", walk)
+                .replace(":newFloor", " and id >= " + floor("$8"))
+                .replace(":laneFloor", " and m.id >= " + floor("$9"))
+                .replace(":dueFloor", " and due_at >= to_timestamp(" + floor("$10") + ")");
+    }
+
+    private static String floor(String parameter) {
+        return "(select case when " + VacuumWatch.SERVER + " = $7 then " + parameter + "::bigint else 0 end)";
     }
 
     private static String in(Schema schema, String statement) {

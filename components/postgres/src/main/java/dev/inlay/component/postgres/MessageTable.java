@@ -38,13 +38,15 @@ final class MessageTable {
 
     private final Database database;
     private final MessageStatements sql;
+    private final MessageFloors floors;
     private final JsonCodec json;
     private final Duration lease;
 
     /** @param lease how long a member has a message before another one can take it */
-    MessageTable(Database database, MessageStatements sql, JsonCodec json, Duration lease) {
+    MessageTable(Database database, MessageStatements sql, MessageFloors floors, JsonCodec json, Duration lease) {
         this.database = database;
         this.sql = sql;
+        this.floors = floors;
         this.json = json;
         this.lease = lease;
     }
@@ -72,16 +74,19 @@ final class MessageTable {
      * @param limit for the runs, and for the messages that follow in them
      */
     Mono<Collection<Run>> take(int group, String topic, int limit, int messages, long bytes) {
+        List<Object> parameters = new ArrayList<>(List.of(
+                group, limit, seconds(lease), ThreadLocalRandom.current().nextInt(), messages, bytes));
+        String statement = sql.take();
+        MessageFloors.Floor floor = floors.of(group);
+        if (floor != null) {
+            statement = floor.isShort() ? sql.takeOfShortBacklog() : sql.takeAboveFloors();
+            parameters.addAll(List.of(floor.server(), floor.withoutLane(), floor.withLane(), floor.due()));
+        }
         return database.query(
-                        sql.take(),
+                        statement,
                         row -> new TakenRow(
                                 row.require(0, Long.class), row.require(2, Integer.class), entry(topic, row)),
-                        group,
-                        limit,
-                        seconds(lease),
-                        ThreadLocalRandom.current().nextInt(),
-                        messages,
-                        bytes)
+                        parameters.toArray())
                 // Two members want the same lane at the same time. This happens only if its messages were committed in
                 // another order.
                 .retryWhen(Retry.max(MAX_COLLISIONS).filter(MessageTable::isCollision))

@@ -4,6 +4,10 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.Jitter;
+import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.ExpiryCleanup;
+import dev.inlay.internal.sql.VacuumSettings;
+import dev.inlay.internal.sql.VacuumWatch;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
@@ -15,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -58,6 +63,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     private final Server server;
     private final Schema schema;
     private final MessageTable table;
+    private final MessageFloors floors;
     private final JsonCodec json;
     private final String ownGroup;
     private final GroupReader.Timing timing;
@@ -73,7 +79,9 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     PostgresBroker(Server server, Schema schema, JsonCodec json, String ownGroup, GroupReader.Timing timing) {
         this.server = server;
         this.schema = schema;
-        this.table = new MessageTable(server.database(PLANS), MessageStatements.of(schema), json, timing.lease());
+        Database database = server.database(PLANS);
+        this.floors = new MessageFloors(database, schema.messages());
+        this.table = new MessageTable(database, MessageStatements.of(schema), floors, json, timing.lease());
         this.json = json;
         this.ownGroup = ownGroup;
         this.timing = timing;
@@ -99,11 +107,24 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     @Override
     public Mono<Void> init() {
         return server.migrate(schema.format(), List.of(), schema.tables())
+                .then(applyVacuumSettings())
                 .then(Mono.fromRunnable(() -> background.update(Disposables.composite(
                         Sessions.keepOpen(listen(), FIRST_RECONNECT, MAX_RECONNECT, timing.time())
                                 .subscribe(),
                         every(timing.lease().dividedBy(3), Mono.fromRunnable(this::renewAndFetch)),
-                        every(EXPIRY_INTERVAL, table.expire())))));
+                        every(VacuumWatch.INTERVAL, Mono.defer(this::survey)),
+                        ExpiryCleanup.repeat(EXPIRY_INTERVAL, table.expire(), timing.time())))));
+    }
+
+    private Mono<Long> applyVacuumSettings() {
+        return server.database(Map.of())
+                .update(VacuumSettings.statement(schema.messages()))
+                .doOnError(error -> LOG.debug("The table {} keeps its vacuum settings", schema.messages(), error))
+                .onErrorComplete();
+    }
+
+    private Mono<Void> survey() {
+        return floors.survey(readers.stream().map(GroupReader::group).collect(Collectors.toSet()));
     }
 
     /** With jitter: instances that poll in step would let the same one take a message that it has handed back, again and again. */

@@ -6,7 +6,6 @@ import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.job.internal.store.JobStore;
-import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
@@ -31,9 +30,8 @@ final class ClaimStatements {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.scheduler.server");
 
-    /** Both kinds of parked queues. Those of the scheduled jobs and of {@link StagedTasks} are between them. */
-    private static final KeyRange PARKED = new KeyRange(
-            QueueNames.PARKED_FOR_METHOD, KeyRange.of(QueueNames.PARKED).to());
+    /** How far a claim looks ahead while there are floors: jobs that were deleted before they were due are dead rows, too. */
+    private static final Duration LOOK_AHEAD = Duration.ofSeconds(1);
 
     /** When to look again for jobs that another replica is claiming. */
     private static final Duration CLAIM_DELAY = Duration.ofMillis(20);
@@ -43,6 +41,7 @@ final class ClaimStatements {
     private final JobScope scope;
     private final JobRows rows;
     private final ReplicaTable replicas;
+    private final QueueFloors floors;
     private final String nextDue;
     private final String claim;
     private final String claimed;
@@ -63,10 +62,11 @@ final class ClaimStatements {
         }
     }
 
-    ClaimStatements(JobScope scope, ReplicaTable replicas) {
+    ClaimStatements(JobScope scope, ReplicaTable replicas, QueueFloors floors) {
         this.scope = scope;
         this.rows = new JobRows(scope);
         this.replicas = replicas;
+        this.floors = floors;
         String jobs = scope.jobs();
         // A replica learns only at its next renewal that it has been evicted. What it delivered until then would be
         // returned by the others, and delivered again.
@@ -75,9 +75,11 @@ final class ClaimStatements {
         String inBatch = " in (?" + ", ?".repeat(LOAD_BATCH - 1) + ")";
         // With a join, the planner may read the whole index.
         String isDue = scope.isPostgres() ? "= any(array(select job_key from due))" : "in (select job_key from due)";
-        this.nextDue = "select due_at from " + jobs + " where queue = ? order by due_at limit 1";
+        this.nextDue =
+                "select due_at from " + jobs + " where queue = ? and due_at between ? and ? order by due_at limit 1";
         this.claim = "with due as materialized (select job_key" + ifRegistered
-                + " and queue = ? and due_at <= ? order by due_at limit ?" + scope.skipLocked() + ") update " + jobs
+                + " and queue = ? and due_at between ? and ? order by due_at limit ?" + scope.skipLocked() + ") update "
+                + jobs
                 + " set queue = ? where job_key " + isDue + " returning " + JobRows.TRIGGER;
         this.claimed = "select " + JobRows.TRIGGER + " from " + jobs + " where queue = ?";
         // Not the data of a job that has replaced the claimed one: they can be much larger than expected.
@@ -91,19 +93,25 @@ final class ClaimStatements {
     }
 
     JobStore.Claimed claimDue(Session session, Instant now, int limit) throws SQLException {
-        Instant next = nextDue(session);
+        Instant next = nextDue(session, now);
         if (next == null || next.isAfter(now)) {
             return new JobStore.Claimed(List.of(), next);
         }
         List<Trigger> triggers = claim(session, JobRows.SCHEDULED, Micros.of(now), limit);
-        next = nextDue(session);
+        next = nextDue(session, now);
         boolean areLocked = triggers.size() < limit && next != null && !next.isAfter(now);
         return new JobStore.Claimed(triggers, areLocked ? now.plus(CLAIM_DELAY) : next);
     }
 
-    private @Nullable Instant nextDue(Session session) throws SQLException {
-        return session.queryFirst(
-                nextDue, row -> Micros.toInstant(row.require(0, Long.class)), scope.stored(JobRows.SCHEDULED));
+    private @Nullable Instant nextDue(Session session, Instant now) throws SQLException {
+        Instant latest = floors.isActive() ? now.plus(LOOK_AHEAD) : null;
+        Instant next = session.queryFirst(
+                nextDue,
+                row -> Micros.toInstant(row.require(0, Long.class)),
+                scope.stored(JobRows.SCHEDULED),
+                floors.of(JobRows.SCHEDULED),
+                latest == null ? Long.MAX_VALUE : Micros.of(latest));
+        return next == null ? latest : next;
     }
 
     List<Trigger> claimParked(Session session, String target, int limit) throws SQLException {
@@ -119,6 +127,7 @@ final class ClaimStatements {
                         scope.stored(self.id()),
                         self.run(),
                         scope.stored(queue),
+                        floors.of(queue),
                         latestDue,
                         limit,
                         scope.stored(ReplicaTable.queueOf(self)))
@@ -129,10 +138,6 @@ final class ClaimStatements {
 
     List<Trigger> claimed(Session session) throws SQLException {
         return readable(session, claimed, rows::trigger, scope.stored(replicas.ownQueue()));
-    }
-
-    List<String> unclaimedQueues(Session session) throws SQLException {
-        return replicas.queues(session, PARKED);
     }
 
     static List<String> parkedTargets(List<String> queues) {

@@ -3,6 +3,7 @@ package dev.inlay.job.internal.sql;
 import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.store.QueueNames;
 import dev.inlay.job.internal.store.Replica;
@@ -81,9 +82,9 @@ final class ReplicaTable {
     }
 
     /** Locks no job, and holds no lock between its statements. */
-    Snapshot renew(Session session) throws SQLException {
+    Snapshot renew(Session session, Work<List<String>> claimedQueues) throws SQLException {
         // Behind a pooler, only a transaction keeps the queries on one server.
-        Snapshot found = Objects.requireNonNull(session.transaction(this::snapshot));
+        Snapshot found = Objects.requireNonNull(session.transaction(open -> snapshot(open, claimedQueues)));
         if (found.registered().size() > 1) {
             // A single replica does not write every second, which would keep disks awake.
             updateSelf(session, renew);
@@ -120,10 +121,18 @@ final class ReplicaTable {
         return new Update(returnJobs, () -> new Object[] {scope.stored(JobRows.SCHEDULED), scope.stored(abandoned)});
     }
 
+    List<String> claimedQueues(Session session) throws SQLException {
+        return queues(session, CLAIMED);
+    }
+
     private Snapshot snapshot(Session session) throws SQLException {
+        return snapshot(session, this::claimedQueues);
+    }
+
+    private Snapshot snapshot(Session session, Work<List<String>> claimedQueues) throws SQLException {
         String server = writableServer(session);
         // In this order: a replica that registers and claims jobs between the two statements keeps them.
-        List<String> abandoned = new ArrayList<>(queues(session, CLAIMED));
+        List<String> abandoned = new ArrayList<>(Objects.requireNonNull(claimedQueues.run(session)));
         List<Replica> registered =
                 session.query(all, this::replica, scope.stored(""), scope.stored(JobScope.AFTER_ALL_KEYS));
         registered.forEach(replica -> abandoned.remove(queueOf(replica)));

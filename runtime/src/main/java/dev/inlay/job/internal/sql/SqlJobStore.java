@@ -15,6 +15,7 @@ import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.store.Replica;
 import dev.inlay.job.internal.store.StoreException;
 import dev.inlay.job.internal.trigger.JobKeys;
+import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
@@ -54,6 +55,8 @@ public class SqlJobStore implements JobStore {
     private final FailedTriggerStore failed;
     private final StagedTasks staged;
     private final TaskInserts inserts;
+    private final QueueFloors floors = new QueueFloors();
+    private final QueueSurvey survey;
 
     /** The abandoned queues whose return is waiting for the writer. */
     private final Set<String> returning = ConcurrentHashMap.newKeySet();
@@ -85,11 +88,12 @@ public class SqlJobStore implements JobStore {
         this.loads = loadsApart ? new JobReader(database) : reads;
         this.jobs = new JobStatements(scope);
         this.replicas = new ReplicaTable(scope);
-        this.claims = new ClaimStatements(scope, replicas);
+        this.claims = new ClaimStatements(scope, replicas, floors);
+        this.survey = new QueueSurvey(scope, reads, replicas, floors);
         this.failedRows = new FailedRows(scope);
         this.failed = new SqlFailedTriggers(failedRows, writes, reads);
-        this.staged = new StagedTasks(scope, writes);
-        this.inserts = new TaskInserts(scope, reads, staged);
+        this.staged = new StagedTasks(scope, writes, floors);
+        this.inserts = new TaskInserts(scope, reads, staged, floors);
     }
 
     /** Only for PostgreSQL. */
@@ -108,16 +112,18 @@ public class SqlJobStore implements JobStore {
                 .flatMap(this::checkServer)
                 .then(Mono.fromSupplier(() -> {
                     hasOtherServer = false;
+                    floors.lower(JobRows.SCHEDULED, QueueFloors.NONE);
                     return replicas.self();
                 }));
     }
 
     @Override
     public Mono<List<Replica>> renew() {
-        return withoutWaiting(replicas::renew)
+        return withoutWaiting(session -> replicas.renew(session, survey::claimedQueues))
                 .delayUntil(this::checkServer)
                 .doOnNext(this::returnLater)
-                .map(Snapshot::registered);
+                .map(Snapshot::registered)
+                .doOnNext(survey::registered);
     }
 
     private Mono<Void> checkServer(Snapshot found) {
@@ -154,7 +160,7 @@ public class SqlJobStore implements JobStore {
     private void returnLater(Snapshot found) {
         for (String queue : found.abandoned()) {
             if (returning.add(queue)) {
-                writes.update(replicas.returnJobs(queue))
+                floors.lowerAfter(writes.update(replicas.returnJobs(queue)), JobRows.SCHEDULED, QueueFloors.NONE)
                         .doOnTerminate(() -> returning.remove(queue))
                         .subscribe(null, error -> LOG.debug("The jobs of a replica cannot be returned", error));
             }
@@ -181,6 +187,10 @@ public class SqlJobStore implements JobStore {
         } else {
             changed = writes.update(create, bytes);
         }
+        if (!isDue || JobKeys.isMethodTarget(first.target())) {
+            changed = floors.lowerAfter(
+                    changed, queue.get(), Micros.of(first.progress().due()));
+        }
         return changed.map(rows -> rows > 0);
     }
 
@@ -200,7 +210,8 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Boolean> reschedule(Trigger trigger, Instant due) {
-        return writes.update(claims.reschedule(trigger, due)).map(changed -> changed > 0);
+        return floors.lowerAfter(writes.update(claims.reschedule(trigger, due)), JobRows.SCHEDULED, Micros.of(due))
+                .map(changed -> changed > 0);
     }
 
     @Override
@@ -237,6 +248,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Claimed> claimDue(Instant now, int limit) {
+        survey.claiming(now);
         return writes.transaction(session -> claims.claimDue(session, now, limit));
     }
 
@@ -257,12 +269,16 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<String>> parkedTargets() {
-        return reads.read(claims::unclaimedQueues).doOnNext(staged::recover).map(ClaimStatements::parkedTargets);
+        return survey.poll().doOnNext(staged::recover).map(ClaimStatements::parkedTargets);
     }
 
     @Override
     public Mono<Void> park(Trigger trigger) {
-        return writes.update(claims.park(trigger)).then();
+        return floors.lowerAfter(
+                        writes.update(claims.park(trigger)),
+                        QueueNames.parked(trigger.target()),
+                        Micros.of(trigger.progress().due()))
+                .then();
     }
 
     @Override
@@ -272,15 +288,19 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Void> finish(Trigger trigger, @Nullable NextAttempt next) {
-        return writes.update(claims.finish(trigger, next)).then();
+        return scheduling(next, writes.update(claims.finish(trigger, next))).then();
+    }
+
+    private <T> Mono<T> scheduling(@Nullable NextAttempt next, Mono<T> write) {
+        return next == null ? write : floors.lowerAfter(write, JobRows.SCHEDULED, Micros.of(next.at()));
     }
 
     @Override
     public Mono<Void> fail(Trigger trigger, @Nullable NextAttempt next, Instant now, String reason) {
-        return writes.transaction(session -> {
+        return scheduling(next, writes.transaction(session -> {
                     failedRows.keep(session, trigger, replicas.ownQueue(), now, reason);
                     return claims.finish(trigger, next).execute(session);
-                })
+                }))
                 .then(failed.trim(FailedJobs.prefixOf(trigger.job()), Retention.PER_APPLICATION, now));
     }
 

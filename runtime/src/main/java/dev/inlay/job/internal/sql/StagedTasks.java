@@ -28,7 +28,7 @@ final class StagedTasks {
     private static final int SUFFIX_LENGTH = 17;
 
     private static final String PROMOTE = """
-            with batch as materialized (select * from %1$s where queue = ? order by due_at limit %3$s for update skip locked),
+            with batch as materialized (select * from %1$s where queue = ? and due_at >= ? order by due_at limit %3$s for update skip locked),
             promoted as (
               insert into %1$s (%2$s)
               select left(job_key, -%4$s), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data
@@ -37,14 +37,16 @@ final class StagedTasks {
 
     private final JobScope scope;
     private final JobWriter writes;
+    private final QueueFloors floors;
     private final String promote;
     private final Set<String> recovering = ConcurrentHashMap.newKeySet();
     private final Map<String, Promotion> waiting = new ConcurrentHashMap<>();
     private final Set<Promotion> running = ConcurrentHashMap.newKeySet();
 
-    StagedTasks(JobScope scope, JobWriter writes) {
+    StagedTasks(JobScope scope, JobWriter writes, QueueFloors floors) {
         this.scope = scope;
         this.writes = writes;
+        this.floors = floors;
         this.promote = PROMOTE.formatted(scope.jobs(), JobRows.ALL, BATCH, SUFFIX_LENGTH);
     }
 
@@ -66,13 +68,16 @@ final class StagedTasks {
     private final class Promotion {
 
         private final Mono<Void> end;
+        private volatile long floor = QueueFloors.NONE;
 
         Promotion(String queue) {
             Update batch = new Update(promote, () -> {
                 waiting.remove(queue, this);
-                return new Object[] {scope.stored(QUEUE + queue), scope.stored(queue)};
+                floor = floors.of(QUEUE + queue);
+                return new Object[] {scope.stored(QUEUE + queue), floor, scope.stored(queue)};
             });
             this.end = writes.update(batch)
+                    .doOnTerminate(() -> floors.lower(queue, floor))
                     .repeat()
                     .takeUntil(moved -> moved < BATCH)
                     .then()

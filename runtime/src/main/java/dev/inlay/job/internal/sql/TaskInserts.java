@@ -29,6 +29,7 @@ public final class TaskInserts {
     private final JobScope scope;
     private final TableAccess access;
     private final StagedTasks staged;
+    private final QueueFloors floors;
 
     /** A task with its data. */
     public record NewTask(Trigger first, Any data) {
@@ -45,10 +46,11 @@ public final class TaskInserts {
 
     private record Destination(String queue, boolean isStaged) {}
 
-    TaskInserts(JobScope scope, JobReader reads, StagedTasks staged) {
+    TaskInserts(JobScope scope, JobReader reads, StagedTasks staged, QueueFloors floors) {
         this.scope = scope;
         this.access = new TableAccess(scope, reads);
         this.staged = staged;
+        this.floors = floors;
     }
 
     /**
@@ -115,11 +117,20 @@ public final class TaskInserts {
         Map<Destination, Instant> earliest = new LinkedHashMap<>();
         tasks.forEach(task -> earliest.merge(
                 task.destination(), task.first().progress().due(), (one, other) -> one.isBefore(other) ? one : other));
+        long created = tasks.stream()
+                .mapToLong(task -> Micros.of(task.first().progress().created()))
+                .min()
+                .orElse(QueueFloors.NONE);
         return () -> earliest.forEach((to, due) -> {
-            if (to.isStaged()) {
-                staged.promote(to.queue(), () -> wake.accept(to.queue(), due));
-            } else {
+            Runnable announce = () -> {
+                floors.lower(to.queue(), Micros.of(due));
                 wake.accept(to.queue(), due);
+            };
+            if (to.isStaged()) {
+                floors.lower(StagedTasks.QUEUE + to.queue(), created);
+                staged.promote(to.queue(), announce);
+            } else {
+                announce.run();
             }
         });
     }

@@ -123,11 +123,8 @@ final class ActivityTable implements DatabaseService {
         Map<String, String> values = Map.of("app", app, "id", key);
         Function<SqlDatabase.Row, Outcome> reader = row -> new Outcome(
                 row.number("done") != 0, row.number("task"), new String(row.bytes("result"), StandardCharsets.UTF_8));
-        // A query of R2DBC is in the caller's transaction anyway.
-        Mono<List<Outcome>> rows = database instanceof JdbcDatabase jdbc
-                ? jdbc.queryInTransaction(query, values, reader)
-                : database.query(query, values, reader);
-        return rows.flatMapIterable(found -> found)
+        return CallerTransaction.query(database, query, values, reader)
+                .flatMapIterable(found -> found)
                 .filter(outcome -> outcome.isDone() || outcome.task() >= taskId)
                 .singleOrEmpty()
                 // With snapshot isolation, the commit that the claim has waited for may not be visible. That is no

@@ -10,6 +10,8 @@ import reactor.core.publisher.Mono;
 /** The application's database for the migrator. Each statement is a transaction of its own. */
 final class ApplicationMigrationTarget implements MigrationTarget {
 
+    static final String IN_ANY_SCHEMA = "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = :name";
+
     private final SqlDatabase database;
     private final @Nullable String expectedTable;
     private volatile @Nullable Throwable lastFailure;
@@ -46,12 +48,13 @@ final class ApplicationMigrationTarget implements MigrationTarget {
 
     /** Not with a list of its spellings: MariaDB takes them for one value, and looks only for a file with the first. */
     private Mono<Boolean> isInAnySchema(String table) {
-        String name = table.substring(table.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        return Mono.defer(() -> database.query(
-                        "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = :name",
-                        Map.of("name", name),
-                        row -> true))
+        return Mono.defer(() -> database.query(IN_ANY_SCHEMA, nameOf(table), row -> true))
                 .map(rows -> !rows.isEmpty());
+    }
+
+    /** The parameter of {@link #IN_ANY_SCHEMA}. */
+    static Map<String, String> nameOf(String table) {
+        return Map.of("name", table.substring(table.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
     }
 
     /** Why a table could not be read; null if all could. */

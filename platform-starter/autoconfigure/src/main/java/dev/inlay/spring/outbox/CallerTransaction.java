@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.springframework.transaction.NoTransactionException;
@@ -30,6 +31,14 @@ final class CallerTransaction {
                                     .next()
                                     .defaultIfEmpty(active.get(0));
                 });
+    }
+
+    /** Reads in the caller's transaction, which a query of R2DBC does anyway. */
+    static <T> Mono<List<T>> query(
+            SqlDatabase database, String statement, Map<String, ?> values, Function<SqlDatabase.Row, T> reader) {
+        return database instanceof JdbcDatabase jdbc
+                ? jdbc.queryInTransaction(statement, values, reader)
+                : database.query(statement, values, reader);
     }
 
     /** Whether the caller is in a transaction that may write. Does not ask the databases, because their beans may depend on the client. */

@@ -23,6 +23,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -49,6 +50,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     private final boolean isGlobal;
     private final boolean isPrimary;
     private final boolean isOutboxOptional;
+    private final Collection<PlatformTransactionManager> managers;
 
     private final NamedStatements inCallerTransaction;
     private final NamedStatements queries;
@@ -58,6 +60,7 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     private final WorkQueue queue = new WorkQueue("the application's database", threads);
 
     private volatile @Nullable String product;
+    private volatile @Nullable Boolean mayRoute;
 
     /**
      * @param isGlobal whether a transaction includes this database without having used it yet, as with JTA
@@ -67,15 +70,22 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
     }
 
     JdbcDatabase(DataSource dataSource, boolean isGlobal, boolean isPrimary, Duration timeout) {
-        this(dataSource, isGlobal, isPrimary, false, timeout);
+        this(dataSource, isGlobal, isPrimary, false, List.of(), timeout);
     }
 
+    /** @param managers those of the application, which may choose a connection for each tenant */
     JdbcDatabase(
-            DataSource dataSource, boolean isGlobal, boolean isPrimary, boolean isOutboxOptional, Duration timeout) {
+            DataSource dataSource,
+            boolean isGlobal,
+            boolean isPrimary,
+            boolean isOutboxOptional,
+            Collection<PlatformTransactionManager> managers,
+            Duration timeout) {
         this.dataSource = dataSource;
         this.isGlobal = isGlobal;
         this.isPrimary = isPrimary;
         this.isOutboxOptional = isOutboxOptional;
+        this.managers = managers;
         this.inCallerTransaction = new NamedStatements(new JdbcSql(new JdbcTemplate(dataSource)));
         this.probe = new TransactionProbe(dataSource);
         DataSource limited = new TimeLimitedDataSource(dataSource, timeout);
@@ -117,6 +127,17 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
 
     public DataSource dataSource() {
         return dataSource;
+    }
+
+    /** Whether its transactions may be in several databases or schemas. Found out late, because JPA may start in the background. */
+    boolean mayRoute() {
+        Boolean known = mayRoute;
+        if (known == null) {
+            known = !ConnectionPools.isPlain(dataSource)
+                    || managers.stream().anyMatch(manager -> ConnectionPools.mayRoute(manager, dataSource));
+            mayRoute = known;
+        }
+        return known;
     }
 
     @Override

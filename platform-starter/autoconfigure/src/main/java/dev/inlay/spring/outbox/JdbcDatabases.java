@@ -51,10 +51,17 @@ public record JdbcDatabases(List<JdbcDatabase> all) implements AutoCloseable {
             others.remove(main);
         }
         return new JdbcDatabases(Stream.concat(
-                        Stream.ofNullable(main).map(dataSource -> new JdbcDatabase(dataSource, isGlobal, true)),
+                        Stream.ofNullable(main)
+                                .map(dataSource -> new JdbcDatabase(
+                                        dataSource, isGlobal, true, false, managers, SqlDatabase.TIMEOUT)),
                         others.stream()
                                 .map(dataSource -> new JdbcDatabase(
-                                        dataSource, false, false, !required.contains(dataSource), SqlDatabase.TIMEOUT)))
+                                        dataSource,
+                                        false,
+                                        false,
+                                        !required.contains(dataSource),
+                                        managers,
+                                        SqlDatabase.TIMEOUT)))
                 .toList());
     }
 

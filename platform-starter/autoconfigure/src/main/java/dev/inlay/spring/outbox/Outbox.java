@@ -15,6 +15,8 @@ import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -60,9 +62,10 @@ public final class Outbox implements DatabaseService {
             RawPublishClient broker,
             Function<PublishRequest, Mono<Void>> sender,
             TimeSource time) {
+        Set<OutboxPlace> relayed = ConcurrentHashMap.newKeySet();
         this.relays = databases.stream()
                 .map(database -> new OutboxRelay(
-                        database, settings, event -> events.inTraceOf(event, () -> sender.apply(event)), time))
+                        database, settings, event -> events.inTraceOf(event, () -> sender.apply(event)), relayed, time))
                 .toList();
         this.events = events;
         this.broker = broker;

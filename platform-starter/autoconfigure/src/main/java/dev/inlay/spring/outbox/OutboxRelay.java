@@ -4,6 +4,8 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.format.NewerFormatException;
+import dev.inlay.internal.sql.VacuumSettings;
+import dev.inlay.internal.sql.VacuumWatch;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
@@ -12,9 +14,12 @@ import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +47,7 @@ final class OutboxRelay {
     private final SqlDatabase database;
     private final OutboxTable table;
     private final RelayLease lease;
+    private final OutboxRoute route;
     private final Function<PublishRequest, Mono<Void>> broker;
     private final TimeSource time;
     private final Duration pollInterval;
@@ -61,6 +67,7 @@ final class OutboxRelay {
     private volatile @Nullable String leaseProblem;
     private volatile @Nullable String countProblem;
     private @Nullable String reported;
+    private boolean hasVacuumSettings;
 
     private enum TableState {
         /** The database has not responded yet. */
@@ -75,9 +82,20 @@ final class OutboxRelay {
             OutboxSettings settings,
             Function<PublishRequest, Mono<Void>> broker,
             TimeSource time) {
+        this(database, settings, broker, ConcurrentHashMap.newKeySet(), time);
+    }
+
+    /** @param relayed see {@link OutboxRoute} */
+    OutboxRelay(
+            SqlDatabase database,
+            OutboxSettings settings,
+            Function<PublishRequest, Mono<Void>> broker,
+            Set<OutboxPlace> relayed,
+            TimeSource time) {
         this.database = database;
         this.table = new OutboxTable(database, settings);
         this.lease = new RelayLease(database, settings, time);
+        this.route = new OutboxRoute(database, table, lease, relayed, time);
         this.broker = broker;
         this.time = time;
         this.recentWorkflows = new RecentKeys(time);
@@ -103,6 +121,10 @@ final class OutboxRelay {
         if (state != TableState.UNKNOWN) {
             return Mono.just(!isTableMissing());
         }
+        if (database instanceof JdbcDatabase jdbc && ConnectionPools.sizeOf(jdbc.dataSource()) == 1) {
+            // The check would wait for the connection that the caller holds.
+            return table.mayExistForCaller();
+        }
         // Detached from the caller, whose reactive transaction a failed statement would end.
         Mono<Boolean> check = SideCalls.detached(this::checkTable)
                 .thenReturn(true)
@@ -117,8 +139,10 @@ final class OutboxRelay {
     @Nullable String problem() {
         TableState now = state;
         if (now == TableState.READY) {
-            String ofCount = countProblem;
-            return ofCount != null ? ofCount : leaseProblem;
+            return Stream.of(countProblem, leaseProblem, route.problem())
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
         }
         if (!needsTable()) {
             return null;
@@ -141,13 +165,13 @@ final class OutboxRelay {
         }
         // Also before the commit, because the application's own afterCommit may come first.
         jobs.remember(event);
-        return table.add(event, time.now()).then(Mono.defer(() -> database.afterCommit(() -> committed(event))));
+        return route.store(List.of(event)).then(Mono.defer(() -> database.afterCommit(() -> committed(event))));
     }
 
     /** Stores events for one component in the caller's transaction, and returns what must run after the commit. */
     Mono<Runnable> storeAll(List<PublishRequest> events) {
         String pubsub = events.get(0).pubsub();
-        return table.addAll(events, time.now()).thenReturn(() -> {
+        return route.store(events).thenReturn(() -> {
             state = TableState.READY;
             component(pubsub).wake();
         });
@@ -224,6 +248,7 @@ final class OutboxRelay {
             timers.add(each(LEASE_INTERVAL, keepLease()));
             timers.add(each(COUNT_INTERVAL, findTable().then(count())));
             timers.add(each(RETRY_INTERVAL, retryRejected()));
+            timers.add(each(VacuumWatch.INTERVAL, Mono.defer(this::watchVacuum)));
             timers.add(each(
                     pollInterval, Mono.fromRunnable(() -> components.values().forEach(ComponentRelay::wake))));
         }));
@@ -251,7 +276,7 @@ final class OutboxRelay {
     private Mono<Void> checkTable() {
         return isChecked
                 ? Mono.empty()
-                : table.initialize().doOnSuccess(done -> {
+                : table.initialize().then(route.locate()).doOnSuccess(done -> {
                     isChecked = true;
                     state = TableState.READY;
                 });
@@ -291,6 +316,21 @@ final class OutboxRelay {
             LOG.warn("The events in the table {} have to wait for the database: {}", table.name(), reason);
         }
         return Mono.empty();
+    }
+
+    private Mono<Void> watchVacuum() {
+        // After the check, the product is known without a connection.
+        return (isChecked ? database.product() : Mono.<String>empty())
+                .filter("postgresql"::equalsIgnoreCase)
+                .flatMap(product -> hasVacuumSettings ? table.survey() : applyVacuumSettings());
+    }
+
+    private Mono<Void> applyVacuumSettings() {
+        hasVacuumSettings = true;
+        return database.update(VacuumSettings.statement(table.name(), lease.tableName()), Map.of())
+                .doOnError(error -> LOG.debug("The table {} keeps its vacuum settings", table.name(), error))
+                .onErrorComplete()
+                .then();
     }
 
     private Mono<Void> count() {

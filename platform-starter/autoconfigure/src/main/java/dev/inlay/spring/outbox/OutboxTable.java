@@ -18,6 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -87,6 +90,7 @@ final class OutboxTable {
     private final String name;
     private final Schema schema;
     private final Schema leaseSchema;
+    private final OutboxFloor floor;
 
     OutboxTable(SqlDatabase database, OutboxSettings settings) {
         this.database = database;
@@ -94,10 +98,16 @@ final class OutboxTable {
         this.name = settings.table();
         this.schema = new Schema(database, settings.mayCreateTables().test(database), name, List.of(DEFINITION));
         this.leaseSchema = RelayLease.schema(database, settings);
+        this.floor = new OutboxFloor(database, name, app);
     }
 
     String name() {
         return name;
+    }
+
+    /** See {@link OutboxFloor#survey()}. */
+    Mono<Void> survey() {
+        return floor.survey();
     }
 
     Mono<Void> initialize() {
@@ -113,6 +123,16 @@ final class OutboxTable {
 
     Mono<Boolean> exists() {
         return schema.exists();
+    }
+
+    /** Whether some schema has the table. Asks only the catalog, because a failed statement would end the caller's transaction. */
+    Mono<Boolean> mayExistForCaller() {
+        return CallerTransaction.query(
+                        database,
+                        ApplicationMigrationTarget.IN_ANY_SCHEMA,
+                        ApplicationMigrationTarget.nameOf(name),
+                        row -> true)
+                .map(rows -> !rows.isEmpty());
     }
 
     /** Whether the table exists and has events for one of the components, rejected or not. */
@@ -131,12 +151,17 @@ final class OutboxTable {
 
     /** The same for several, with one statement. */
     Mono<Void> addAll(List<PublishRequest> events, Instant now) {
-        return insert(events, now, database::updateInTransaction);
+        return insert(events, now, null, database::updateInTransaction).then();
+    }
+
+    /** The same if the transaction is in this place of PostgreSQL, which the result tells. */
+    Mono<Boolean> addAllIn(OutboxPlace place, List<PublishRequest> events, Instant now) {
+        return insert(events, now, place, database::updateInTransaction).map(rows -> rows > 0);
     }
 
     /** Adds an event in a transaction of its own. */
     Mono<Void> addAndCommit(PublishRequest event, Instant now) {
-        return insert(List.of(event), now, database::update);
+        return insert(List.of(event), now, null, database::update).then();
     }
 
     private List<Object> row(PublishRequest event, Instant now) {
@@ -152,8 +177,11 @@ final class OutboxTable {
                 now.toEpochMilli());
     }
 
-    private Mono<Void> insert(
-            List<PublishRequest> events, Instant now, BiFunction<String, Map<String, ?>, Mono<Long>> update) {
+    private Mono<Long> insert(
+            List<PublishRequest> events,
+            Instant now,
+            @Nullable OutboxPlace place,
+            BiFunction<String, Map<String, ?>, Mono<Long>> update) {
         Map<String, Object> values = new HashMap<>();
         StringJoiner rows = new StringJoiner(", ");
         for (PublishRequest event : events) {
@@ -161,15 +189,17 @@ final class OutboxTable {
             values.put(parameter, row(event, now));
             rows.add("(:" + parameter + ", 0)");
         }
+        String source = place == null
+                ? " VALUES " + rows
+                : " SELECT * FROM (VALUES " + rows + ") events WHERE " + place.condition(name, values);
         return schema.checkNotRefused()
                 .then(update.apply(
                         "INSERT INTO " + name
                                 + " (app, pubsub, topic, message_key, content_type, metadata, data, created_at, rejected)"
-                                + " VALUES " + rows,
+                                + source,
                         values))
                 .onErrorResume(InvalidDataAccessResourceUsageException.class, schema::missing)
-                .onErrorResume(MissingTableException.class, this::withLeaseTable)
-                .then();
+                .onErrorResume(MissingTableException.class, this::withLeaseTable);
     }
 
     /**
@@ -181,9 +211,11 @@ final class OutboxTable {
      */
     Mono<Batch> next(String pubsub, long passed, Map<Long, String> waiting) {
         Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub, "passed", passed));
-        StringBuilder sql = new StringBuilder(from(0)).append(withoutKeysOf("rejected = 1"));
+        String aboveFloor = floor.condition(pubsub, values);
+        StringBuilder sql =
+                new StringBuilder(from(0)).append(aboveFloor).append(withoutKeysOf("rejected = 1" + aboveFloor));
         if (passed > 0) {
-            sql.append(withoutKeysOf("rejected = 0 AND id <= :passed"));
+            sql.append(withoutKeysOf("rejected = 0 AND id <= :passed" + aboveFloor));
         }
         Set<String> keys = new HashSet<>(waiting.values());
         keys.remove("");
@@ -199,33 +231,46 @@ final class OutboxTable {
     }
 
     Mono<Boolean> has(String pubsub, String key) {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub, "passed", 0L, "key", key));
         return database.query(
-                        "SELECT COUNT(*) AS events" + from(0) + " AND message_key = :key",
-                        Map.of("app", app, "pubsub", pubsub, "passed", 0L, "key", key),
+                        "SELECT COUNT(*) AS events" + from(0) + " AND message_key = :key"
+                                + floor.condition(pubsub, values),
+                        values,
                         row -> row.number("events"))
                 .map(counts -> counts.get(0) > 0);
     }
 
     /** Whether any event waits, rejected or not. */
     Mono<Boolean> hasEvents(String pubsub) {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub));
         return database.query(
-                        "SELECT COUNT(*) AS events FROM " + name + " WHERE app = :app AND pubsub = :pubsub",
-                        Map.of("app", app, "pubsub", pubsub),
-                        row -> row.number("events"))
+                        "SELECT COUNT(*) AS events" + fromAll(pubsub, values), values, row -> row.number("events"))
                 .map(counts -> counts.get(0) > 0);
     }
 
     /** Those of the topics for which an event waits, rejected or not. */
     Mono<List<String>> topicsWithEvents(String pubsub, List<String> topics) {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub, "topics", topics));
         return database.query(
-                "SELECT DISTINCT topic FROM " + name + " WHERE app = :app AND pubsub = :pubsub AND topic IN (:topics)",
-                Map.of("app", app, "pubsub", pubsub, "topics", topics),
+                "SELECT DISTINCT topic" + fromAll(pubsub, values) + " AND topic IN (:topics)",
+                values,
                 row -> row.text("topic"));
     }
 
     /** Reads events that are rejected. */
     Mono<Batch> rejected(String pubsub, long passed) {
         return read(pubsub, from(1), Map.of("app", app, "pubsub", pubsub, "passed", passed));
+    }
+
+    /** With a floor, each value of {@code rejected} gets a scan of its own, because the index has that column before the id. */
+    private String fromAll(String pubsub, Map<String, Object> values) {
+        String all = " FROM " + name + " WHERE app = :app AND pubsub = :pubsub";
+        String aboveFloor = floor.condition(pubsub, values);
+        return aboveFloor.isEmpty()
+                ? all
+                : Stream.of(0, 1, 2)
+                        .map(rejected -> "SELECT topic" + all + " AND rejected = " + rejected + aboveFloor)
+                        .collect(Collectors.joining(" UNION ALL ", " FROM (", ") waiting WHERE TRUE"));
     }
 
     private String from(int rejected) {
@@ -324,10 +369,12 @@ final class OutboxTable {
     }
 
     Mono<List<Group>> count() {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app));
+
         return database.query(
-                "SELECT pubsub, rejected, COUNT(*) AS events, MIN(created_at) AS oldest FROM " + name
+                "SELECT pubsub, rejected, COUNT(*) AS events, MIN(created_at) AS oldest FROM " + floor.rows(values)
                         + " WHERE app = :app GROUP BY pubsub, rejected",
-                Map.of("app", app),
+                values,
                 row -> new Group(
                         row.text("pubsub"),
                         row.number("rejected") != 0,

@@ -28,7 +28,7 @@ final class RelayLease {
             "CREATE TABLE {table} (app VARCHAR(255) PRIMARY KEY, owner VARCHAR(36) NOT NULL, beat BIGINT NOT NULL){options}");
 
     /** A row, and since when it is known. */
-    private record Observation(String owner, long beat, long since) {}
+    record Observation(String owner, long beat, long since) {}
 
     private final SqlDatabase database;
     private final String app;
@@ -62,6 +62,23 @@ final class RelayLease {
 
     boolean isHeld() {
         return isOwner && time.since(renewed).compareTo(EXPIRY) < 0;
+    }
+
+    /** The row that the caller's transaction sees, which may be in another database. */
+    Mono<Observation> ofCaller() {
+        return CallerTransaction.query(
+                        database,
+                        "SELECT owner, beat FROM " + table + " WHERE app = :app",
+                        Map.of("app", app),
+                        row -> new Observation(row.text("owner"), row.number("beat"), time.nanoTime()))
+                .flatMap(rows -> Mono.justOrEmpty(rows.stream().findFirst()));
+    }
+
+    /** Whether the row names this instance, or the owner that this instance has seen last. */
+    boolean hasKnownOwner(Observation row) {
+        Observation known = other;
+        return row.owner().equals(self)
+                || (known != null && !known.owner().isEmpty() && known.owner().equals(row.owner()));
     }
 
     /** Keeps the lease, or takes it if it is free. Creates the table if it is missing. To be called each second. */

@@ -73,8 +73,7 @@ final class TaskOutbox {
         }
         return Mono.justOrEmpty(started)
                 .switchIfEmpty(Mono.defer(() -> caller.await(awaitStart())))
-                .flatMap(outbox -> outbox.relayOf(caller.database()).storeAll(tasks))
-                .flatMap(afterCommit -> checkRoute(caller).thenReturn(afterCommit));
+                .flatMap(outbox -> outbox.relayOf(caller.database()).storeAll(tasks));
     }
 
     private Mono<Outbox> awaitStart() {
@@ -86,19 +85,5 @@ final class TaskOutbox {
                                         "the outbox is still starting, for which it needs another connection",
                                         "repeat the transaction, and set inlay.outbox.jobs=true to start the outbox with the application")),
                         time.scheduler());
-    }
-
-    /** Only the database that the relay reads has its lease. In that of a tenant, the task would wait for ever. */
-    private Mono<Void> checkRoute(TaskDatabase caller) {
-        if (!caller.isRouted()) {
-            return Mono.empty();
-        }
-        return caller.statements()
-                .queryFirst(
-                        "SELECT 1 FROM " + RelayLease.tableOf(settings) + " WHERE app = ?", row -> true, settings.app())
-                .switchIfEmpty(Mono.error(() -> refusal(
-                        "the transaction is routed to a database whose outbox is not read",
-                        "enqueue the task after the commit")))
-                .then();
     }
 }

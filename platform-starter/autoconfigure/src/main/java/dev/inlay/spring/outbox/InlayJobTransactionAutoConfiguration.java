@@ -56,13 +56,11 @@ class InlayJobTransactionAutoConfiguration {
             AppIdentity app,
             InlayProperties properties,
             ObjectProvider<ApplicationDatabases> databases,
-            ObjectProvider<PlatformTransactionManager> managers,
             ObjectProvider<Outbox> outbox,
             OutboxLifecycle lifecycle) {
         JobChanges changes = runtime.client(JobChanges.class);
         return lifecycle.use(new TaskTransactions(
                 () -> databases.stream().flatMap(each -> each.all().stream()).toList(),
-                managers,
                 changes,
                 new TaskOutbox(outbox::getIfAvailable, settings(app, properties), changes, TimeSource.system()),
                 properties.cluster().store() == InlayProperties.Cluster.Store.POSTGRESQL

@@ -3,22 +3,15 @@ package dev.inlay.spring.outbox;
 import dev.inlay.internal.sql.Sql;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import java.sql.Connection;
-import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.transaction.PlatformTransactionManager;
 import reactor.core.publisher.Mono;
 
 /** The transaction is that of the thread. */
-record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc, boolean isRouted) implements TaskDatabase {
+record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc) implements TaskDatabase {
 
-    JdbcTaskDatabase(JdbcDatabase database, List<PlatformTransactionManager> managers) {
-        this(
-                database,
-                new JdbcTemplate(database.dataSource()),
-                managers.stream()
-                        .filter(manager -> JdbcDatabases.dataSource(manager).allMatch(database.dataSource()::equals))
-                        .anyMatch(manager -> ConnectionPools.mayRoute(manager, database.dataSource())));
+    JdbcTaskDatabase(JdbcDatabase database) {
+        this(database, new JdbcTemplate(database.dataSource()));
     }
 
     @Override

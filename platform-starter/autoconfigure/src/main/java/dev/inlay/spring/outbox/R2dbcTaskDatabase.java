@@ -4,7 +4,6 @@ import dev.inlay.internal.sql.Sql;
 import dev.inlay.spring.internal.sql.R2dbcSql;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.Wrapped;
-import org.springframework.r2dbc.connection.lookup.AbstractRoutingConnectionFactory;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
 
@@ -34,10 +33,5 @@ record R2dbcTaskDatabase(R2dbcDatabase database, DatabaseClient client, Sql stat
     @Override
     public <T> Mono<T> await(Mono<T> work) {
         return work;
-    }
-
-    @Override
-    public boolean isRouted() {
-        return database.connections() instanceof AbstractRoutingConnectionFactory;
     }
 }

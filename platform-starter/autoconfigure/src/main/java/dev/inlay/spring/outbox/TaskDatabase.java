@@ -6,7 +6,4 @@ import dev.inlay.job.internal.TaskTable;
 interface TaskDatabase extends TaskTable.Caller {
 
     SqlDatabase database();
-
-    /** Whether its connections may lead to several databases or schemas. */
-    boolean isRouted();
 }

@@ -7,8 +7,6 @@ import dev.inlay.scheduler.Job;
 import dev.inlay.spring.internal.LateLookup;
 import java.util.List;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.transaction.PlatformTransactionManager;
 import reactor.core.publisher.Mono;
 
 /** Makes background tasks part of the caller's transaction: in the table of jobs if that is in its database, else in the outbox. Thread-safe. */
@@ -22,22 +20,18 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
     private final boolean hasJobsInPostgres;
 
     TaskTransactions(
-            Supplier<List<SqlDatabase>> databases,
-            ObjectProvider<PlatformTransactionManager> managers,
-            JobChanges changes,
-            TaskOutbox outbox,
-            boolean hasJobsInPostgres) {
-        this.databases = new LateLookup<>(() -> databases.get().stream()
-                .map(database -> forTasks(database, managers))
-                .toList());
+            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInPostgres) {
+
+        this.databases = new LateLookup<>(
+                () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
         this.changes = changes;
         this.outbox = outbox;
         this.hasJobsInPostgres = hasJobsInPostgres;
     }
 
-    private static TaskDatabase forTasks(SqlDatabase database, ObjectProvider<PlatformTransactionManager> managers) {
+    private static TaskDatabase forTasks(SqlDatabase database) {
         return database instanceof JdbcDatabase jdbc
-                ? new JdbcTaskDatabase(jdbc, managers.stream().toList())
+                ? new JdbcTaskDatabase(jdbc)
                 : new R2dbcTaskDatabase((R2dbcDatabase) database);
     }
 

@@ -1,5 +1,8 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
+import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
+import dev.inlay.cluster.internal.MemberStore.Renewal;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.PostgresProbes;
@@ -82,16 +85,18 @@ final class PostgresClusterStore implements ClusterStore {
     private static final Map<String, String> SETTINGS =
             Map.of("idle_in_transaction_session_timeout", "3s", "enable_seqscan", "off", "jit", "off");
 
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+    private static final String HAS_UNICODE = "select getdatabaseencoding() in ('UTF8', 'SQL_ASCII')";
+
+private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final Server server;
     private final Database database;
-    /** Only renews leases, which so never wait behind other work. */
+    /** For leases and the member list, which so never wait behind other work. A member does one of these operations at a time. */
     private final Database renewals;
 
     private final Queue<SqlJobStore> stores = new ConcurrentLinkedQueue<>();
     private final String prefix;
-    private final TimeSource time;
+    private final TimeSource time; private volatile boolean hasUnicode = true;
 
     /** @param prefix what the names of the tables begin with */
     PostgresClusterStore(Server server, String prefix, TimeSource time) {
@@ -125,7 +130,7 @@ final class PostgresClusterStore implements ClusterStore {
         String tables = sql("%1$sversion, %1$smembers, %1$slist, %1$sdocuments, %1$sjobs, %1$sscheduler_replicas");
         // Opens the connection for renewals while the server has one.
         return server.migrate(format(prefix), List.of(), tables)
-                .then(renewals.read(PostgresProbes::checkWritable))
+                .then(renewals.queryFirst(HAS_UNICODE, row -> row.require(0, Boolean.class))).doOnNext(found -> hasUnicode = found)
                 .then();
     }
 
@@ -135,7 +140,7 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Boolean> put(String id, String description, Duration lease) {
-        return database.queryFirst(sql(PUT), row -> row.require(0, Boolean.class), id, description, lease.toMillis());
+        return abortedOnCancel(renewals.queryFirst(sql(PUT), row -> row.require(0, Boolean.class), id, description, lease.toMillis()));
     }
 
     @Override
@@ -147,9 +152,12 @@ final class PostgresClusterStore implements ClusterStore {
                 lease.toMillis(),
                 acknowledgement.version(),
                 acknowledgement.draining());
-        // The member gives up in time for another attempt, which must not wait for a silent connection.
-        return Mono.using(
-                AtomicBoolean::new, isAnswered -> renewal.doOnTerminate(() -> isAnswered.set(true)), isAnswered -> {
+        return abortedOnCancel(renewal); }
+
+/** The member gives up in time for another attempt, which must not wait for a silent connection. */
+private <T> Mono<T> abortedOnCancel(Mono<T> call) {
+return Mono.using(
+                AtomicBoolean::new, isAnswered -> call.doOnTerminate(() -> isAnswered.set(true)), isAnswered -> {
                     if (!isAnswered.get()) {
                         renewals.pool().abortRunning();
                     }
@@ -163,14 +171,13 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public Mono<Void> evictExpired() {
-        return database.update(sql(EVICT)).then();
+        return abortedOnCancel(renewals.update(sql(EVICT))).then();
     }
 
     @Override
     public Mono<Snapshot> list() {
         record Line(long version, Optional<Row> member) {}
-        return database.read(
-                        session -> session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row))))
+        return abortedOnCancel(renewals.read(session -> session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row)))))
                 .map(lines -> new Snapshot(
                         lines.get(0).version(),
                         lines.stream().flatMap(line -> line.member().stream()).toList()));
@@ -204,7 +211,7 @@ final class PostgresClusterStore implements ClusterStore {
 
     @Override
     public JobStore jobs(String namespace, String appId) {
-        SqlJobStore store = new SqlJobStore(JobScope.ofApplication(prefix, namespace, appId), database, renewals);
+        SqlJobStore store = new SqlJobStore(JobScope.ofApplication(prefix, namespace, appId, hasUnicode), database, renewals);
         stores.add(store);
         return store;
     }

@@ -11,18 +11,22 @@ import java.nio.charset.StandardCharsets;
  * @param isPostgres false for SQLite
  * @param jobs the name of the table of jobs. Like the next one it becomes a part of statements, so the caller must have checked it
  * @param replicas the name of the table of replicas
+ * @param afterAllKeys follows the first character of every key and id
  */
-public record JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix) {
+public record JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix, String afterAllKeys) {
 
-    static final String AFTER_ALL_KEYS = Character.toString(Character.MAX_CODE_POINT);
+    private static final String LAST_OF_UNICODE = Character.toString(Character.MAX_CODE_POINT);
+
+/** In a database with Unicode. */
+public JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix) { this(isPostgres, jobs, replicas, keyPrefix, LAST_OF_UNICODE); }
 
     /** One application in the tables of a cluster on PostgreSQL. */
-    public static JobScope ofApplication(String tablePrefix, String namespace, String appId) {
+    public static JobScope ofApplication(String tablePrefix, String namespace, String appId, boolean hasUnicode) {
         return new JobScope(
                 true,
                 tablePrefix + "jobs",
                 tablePrefix + "scheduler_replicas",
-                encode(namespace) + "/" + encode(appId) + "/");
+                encode(namespace) + "/" + encode(appId) + "/", hasUnicode ? LAST_OF_UNICODE : "~");
     }
 
     /** Without slashes, so that no application's prefix begins with another one. */

@@ -134,7 +134,7 @@ final class ReplicaTable {
         // In this order: a replica that registers and claims jobs between the two statements keeps them.
         List<String> abandoned = new ArrayList<>(Objects.requireNonNull(claimedQueues.run(session)));
         List<Replica> registered =
-                session.query(all, this::replica, scope.stored(""), scope.stored(JobScope.AFTER_ALL_KEYS));
+                session.query(all, this::replica, scope.stored(""), scope.stored(scope.afterAllKeys()));
         registered.forEach(replica -> abandoned.remove(queueOf(replica)));
         return new Snapshot(server, registered, abandoned);
     }

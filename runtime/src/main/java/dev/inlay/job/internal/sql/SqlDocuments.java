@@ -19,7 +19,7 @@ record SqlDocuments(JobScope scope, JobWriter writes, JobReader reads) implement
     private static final String QUEUE = "document";
 
     private String stored(String key) {
-        return scope.stored(JobScope.AFTER_ALL_KEYS + key);
+        return scope.stored(scope.afterAllKeys() + key);
     }
 
     @Override
@@ -31,7 +31,7 @@ record SqlDocuments(JobScope scope, JobWriter writes, JobReader reads) implement
 
     private Document document(Row row) {
         return new Document(
-                scope.key(row, "job_key").substring(JobScope.AFTER_ALL_KEYS.length()),
+                scope.key(row, "job_key").substring(scope.afterAllKeys().length()),
                 new String(row.require("data", byte[].class), StandardCharsets.UTF_8));
     }
 

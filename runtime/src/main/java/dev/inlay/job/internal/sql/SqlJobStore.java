@@ -259,7 +259,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<List<Trigger>> scan(String after, int limit) {
-        return reads.read(session -> jobs.page(session, after, JobScope.AFTER_ALL_KEYS, limit));
+        return reads.read(session -> jobs.page(session, after, scope.afterAllKeys(), limit));
     }
 
     @Override

@@ -2,7 +2,9 @@ package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.cluster.ClusterStatus;
 import dev.inlay.component.AppIdentity;
+import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.internal.JobChanges;
@@ -152,7 +154,8 @@ public class InlayOutboxAutoConfiguration {
                 properties.outbox().table(),
                 database -> TableCreation.isAllowed(database, properties, beans),
                 properties.outbox().pollInterval(),
-                pubsub -> isInMemory(properties, pubsub));
+                pubsub -> isInMemory(properties, pubsub),
+                () -> reachesWorkflows(runtime));
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
                 databases.all(),
@@ -166,6 +169,12 @@ public class InlayOutboxAutoConfiguration {
                 TimeSource.system()));
         meters.ifUnique(registry -> new OutboxMetrics(outbox).bindTo(registry));
         return outbox;
+    }
+
+    /** One instance relays for all, so one that is cut off from the workflows would hold up the starts and signals of all. */
+    private static boolean reachesWorkflows(InlayRuntime runtime) {
+        ClusterStatus cluster = runtime.clusterStatus();
+        return cluster == null || cluster.unreachableTypes().stream().noneMatch(InternalActorTypes::contains);
     }
 
     /** Injection would leave out beans with {@code defaultCandidate = false}, which Spring Boot recommends for a second database. */

@@ -2,6 +2,7 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
  * @param mayCreateTables whether missing tables are created in a database
  * @param pollInterval the interval in which events of other instances are looked for
  * @param isInMemory whether the broker with a name loses its events with the process, so that they need no table
+ * @param mayRelay false while this instance must leave the stored messages to another one
  */
 @InternalApi
 public record OutboxSettings(
@@ -19,4 +21,15 @@ public record OutboxSettings(
         String table,
         Predicate<SqlDatabase> mayCreateTables,
         Duration pollInterval,
-        Predicate<String> isInMemory) {}
+        Predicate<String> isInMemory,
+        BooleanSupplier mayRelay) {
+
+    public OutboxSettings(
+            String app,
+            String table,
+            Predicate<SqlDatabase> mayCreateTables,
+            Duration pollInterval,
+            Predicate<String> isInMemory) {
+        this(app, table, mayCreateTables, pollInterval, isInMemory, () -> true);
+    }
+}

@@ -5,6 +5,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -34,6 +35,7 @@ final class RelayLease {
     private final String app;
     private final String table;
     private final Schema schema;
+    private final BooleanSupplier mayRelay;
     private final TimeSource time;
     private final String self = RandomIds.uuid();
     private volatile @Nullable Observation other;
@@ -45,6 +47,7 @@ final class RelayLease {
         this.app = settings.app();
         this.table = tableOf(settings);
         this.schema = schema(database, settings);
+        this.mayRelay = settings.mayRelay();
         this.time = time;
     }
 
@@ -89,6 +92,9 @@ final class RelayLease {
 
     private Mono<Void> keepOrTake() {
         return Mono.defer(() -> {
+            if (!mayRelay.getAsBoolean()) {
+                return isOwner ? release() : Mono.<Void>empty();
+            }
             long now = time.nanoTime();
             return database.update("UPDATE " + table + " SET beat = beat + 1 WHERE owner = :self", Map.of("self", self))
                     .flatMap(rows -> rows > 0 ? Mono.just(true) : take(now))

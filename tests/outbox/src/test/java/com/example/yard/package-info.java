@@ -1,0 +1,4 @@
+@NullUnmarked
+package com.example.yard;
+
+import org.jspecify.annotations.NullUnmarked;

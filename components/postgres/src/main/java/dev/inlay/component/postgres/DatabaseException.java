@@ -10,6 +10,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.Connector.Fault;
+import dev.inlay.internal.sql.ForeignTableException;
 import dev.inlay.internal.sql.PostgresProbes;
 import java.io.EOFException;
 import java.io.IOException;
@@ -148,11 +149,11 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.equals(otherCode);
     }
 
-    /** Another attempt does not help if a right is missing, if the tables are newer, or if the data source is unfit. */
+    /** Another attempt does not help if a right is missing, if the tables are newer or not Inlay's, or if the data source is unfit. */
     @Override
     public boolean isPermanent() {
         return has(NO_RIGHT)
                 || getCause() instanceof NewerFormatException
-                || getCause() instanceof InvalidComponentException;
+                || getCause() instanceof ForeignTableException || getCause() instanceof InvalidComponentException;
     }
 }

@@ -38,17 +38,20 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
             "jit", "off",
             "lock_timeout", LockWaits.LOCK_TIMEOUT);
 
+    /**
+     * What depends on the name of the table.
+     *
+     * @param writer writes without a batcher
+     */
+    private record Access(
+            LockWaits locks, ReadBatcher reads, WriteBatcher writes, StateWriter writer, TableIdentity identity) {}
+
     private final ComponentContext context;
     private final Server server;
     private final Database database;
     private final Duration cleanupInterval;
-    private final LockWaits locks;
-    private final ReadBatcher reads;
-    private final WriteBatcher writes;
-    /** Writes without a batcher. */
-    private final StateWriter writer;
-
-    private final TableIdentity identity;
+    private final StateTableChoice choice;
+    private volatile Access access;
     /** Queries and lists of keys can be slow, and leave half of the connections to the others. */
     private final Limiter scans;
     /** With the planner's defaults. */
@@ -57,29 +60,43 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
     private final Disposable.Swap cleanup = Disposables.swap();
 
     /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
-    PostgresStateStore(ComponentContext context, Server server, StateTable table, Duration cleanupInterval) {
-        super(table, new StateStatements(table));
+    PostgresStateStore(ComponentContext context, Server server, StateTableChoice choice, Duration cleanupInterval) {
+        super(choice.plain(), new StateStatements(choice.plain()));
         this.database = server.database(SETTINGS);
         this.context = context;
         this.server = server;
         this.cleanupInterval = cleanupInterval;
-        this.locks = server.lockWaits(database, table.name());
-        this.reads = new ReadBatcher(database, locks, statements, this::value);
-        this.writer = new StateWriter(locks, StateWriter.Locking.WAITS, table.layout(), statements);
-        this.writes = new WriteBatcher(
-                database,
-                locks,
-                new StateWriter(database, StateWriter.Locking.GIVES_UP, table.layout(), statements),
-                writer);
-        this.identity = new TableIdentity(database, table);
+        this.choice = choice;
+        this.access = newAccess();
         this.scans =
                 new Limiter("state store " + context.name(), database.pool().size() / 2, QueueLimit.STANDARD);
         this.scanning = server.database(Map.of("jit", "off"));
     }
 
+    private Access newAccess() {
+        LockWaits locks = server.lockWaits(database, table.name());
+        StateWriter writer = new StateWriter(locks, StateWriter.Locking.WAITS, table.layout(), statements);
+        StateWriter batches = new StateWriter(database, StateWriter.Locking.GIVES_UP, table.layout(), statements);
+        return new Access(
+                locks,
+                new ReadBatcher(database, locks, statements, this::value),
+                new WriteBatcher(database, locks, batches, writer),
+                writer,
+                new TableIdentity(database, table));
+    }
+
+    private void use(StateTable chosen) {
+        if (!chosen.equals(table)) {
+            table = chosen;
+            statements = new StateStatements(chosen);
+            access = newAccess();
+        }
+    }
+
     @Override
     public Mono<StateStore> join(SqlTransaction transaction) {
-        return identity.isReachedBy(transaction)
+        return access.identity()
+                .isReachedBy(transaction)
                 .filter(isReached -> isReached)
                 .map(isReached -> new JoinedStateStore(table, statements, new CallerConnection(transaction)));
     }
@@ -100,8 +117,9 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
 
     @Override
     public Mono<Void> init() {
-        return server.migrate(table.format(), table.lockAgainstDapr(), table.name() + ", " + table.metadataName())
-                .then(select(statements.select, row -> true, ""))
+        return choice.open(server, context.app().appId())
+                .doOnNext(this::use)
+                .flatMap(chosen -> select(statements.select, row -> true, ""))
                 .onErrorMap(DatabaseException.class, this::withAdviceOnTable)
                 .then(Mono.fromRunnable(this::scheduleCleanup));
     }
@@ -119,9 +137,9 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
     }
 
     private void scheduleCleanup() {
-        Mono<Long> page = locks.update(statements.deleteExpired);
+        Mono<Long> page = access.locks().update(statements.deleteExpired);
         ExpiryCleanup work = new ExpiryCleanup(
-                recent -> locks.update(statements.claimCleanup, recent),
+                recent -> access.locks().update(statements.claimCleanup, recent),
                 page.map(rows -> rows >= StateStatements.PAGE_ROWS));
         cleanup.update(work.schedule(context.name(), cleanupInterval, context.time()));
     }
@@ -138,17 +156,19 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(writes.close()).then(server.close());
+        return Mono.fromRunnable(cleanup::dispose)
+                .then(Mono.defer(() -> access.writes().close()))
+                .then(server.close());
     }
 
     @Override
     public Mono<StoredValue> get(StoreGet request) {
-        return reported(StateError.GET, reads.read(request.key(), this::get));
+        return reported(StateError.GET, access.reads().read(request.key(), this::get));
     }
 
     @Override
     <T> Mono<List<T>> select(String sql, Function<Row, T> read, @Nullable Object... parameters) {
-        return locks.select(sql, read, parameters);
+        return access.locks().select(sql, read, parameters);
     }
 
     @Override
@@ -171,11 +191,11 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
 
     @Override
     Mono<Void> write(Change change) {
-        return writes.write(change);
+        return access.writes().write(change);
     }
 
     @Override
     Mono<Void> writeEach(List<Change> changes) {
-        return writer.writeEach(changes);
+        return access.writer().writeEach(changes);
     }
 }

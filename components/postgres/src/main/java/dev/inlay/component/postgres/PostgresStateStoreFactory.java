@@ -52,6 +52,7 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
                                 MetadataField.string("tableName"),
                                 MetadataField.string("tablePrefix"),
                                 MetadataField.string("metadataTableName").withDefault("dapr_metadata"),
+                                MetadataField.bool("prefixNewTables").withDefault("false"),
                                 MetadataField.duration("cleanupInterval")
                                         .withDefault("1h")
                                         .withAliases("cleanupIntervalInSeconds")))
@@ -75,12 +76,18 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
         StateTable table = isV2
                 ? StateTable.v2(name(metadata, own, "", "state"), metadataName)
                 : StateTable.v1(name(metadata, own, "state", ""), metadataName);
+        StateTable prefixed = isV2
+                ? StateTable.v2(name(metadata, own, "inlay_", "state"), "inlay_metadata")
+                : StateTable.v1(name(metadata, own, "inlay_state", ""), "inlay_metadata");
+        StateTableChoice choice = new StateTableChoice(
+                table, metadataName.equals("dapr_metadata") ? prefixed : table, metadata.flag("prefixNewTables"));
         if (isV2) {
             // Otherwise stores with different prefixes could have the same table.
             Identifiers.checkDistinct(own, name(metadata, own, "", "state"), List.of("", "state"));
         }
         Duration cleanupInterval = metadata.duration("cleanupInterval", Duration.ofHours(1));
-        return new PostgresStateStore(context, servers.shared(context, metadataName), table, cleanupInterval);
+        return new PostgresStateStore(
+                context, servers.shared(context, metadataName, choice.prefixed().metadataName()), choice, cleanupInterval);
     }
 
     /** It becomes a part of statements, with the suffix. */

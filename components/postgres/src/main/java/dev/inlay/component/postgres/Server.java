@@ -114,7 +114,7 @@ final class Server {
             new BlockingMigrator(session.connection(), dialect(format, locks), format).migrate();
             return null;
         });
-        return database.read(session -> new BlockingMigrator(session.connection(), DIALECT, format).version())
+        return database.read(session -> ForeignTables.checkedVersion(session, DIALECT, format))
                 .filter(found -> found < format.version())
                 .flatMap(found -> migration.onErrorResume(
                         DatabaseException.class,

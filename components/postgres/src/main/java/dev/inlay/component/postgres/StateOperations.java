@@ -35,8 +35,10 @@ abstract class StateOperations implements StateStore {
 
     private static final int PAGE_KEYS = 256;
 
-    final StateTable table;
-    final StateStatements statements;
+    /** These two change only while the store is initialized, which shows what the tables are called. */
+    volatile StateTable table;
+
+    volatile StateStatements statements;
 
     StateOperations(StateTable table, StateStatements statements) {
         this.table = table;

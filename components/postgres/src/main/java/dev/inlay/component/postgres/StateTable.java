@@ -45,6 +45,17 @@ record StateTable(StateLayout layout, String name, String metadataName, String v
                 "select value from " + metadataName + " where key = 'lock' for update");
     }
 
+    /** A condition in SQL: the metadata table exists, and is not another table with its name. */
+    String hasMetadata() {
+        return "(select count(*) = 2 from pg_attribute where attrelid = to_regclass('" + metadataName
+                + "') and attname in ('key', 'value'))";
+    }
+
+    /** A condition in SQL, which needs {@link #hasMetadata}: the table of values was created. */
+    String isRecorded() {
+        return "exists (select from " + metadataName + " where key::text = '" + versionKey + "')";
+    }
+
     private String createMetadata() {
         return "create table if not exists " + metadataName + " (key text not null primary key, value text not null)";
     }

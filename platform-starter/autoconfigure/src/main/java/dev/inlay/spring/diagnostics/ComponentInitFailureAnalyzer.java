@@ -4,10 +4,12 @@ import dev.inlay.component.ComponentInitException;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.internal.ClusterDefaults;
 import dev.inlay.component.internal.LoginRefusedException;
+import dev.inlay.internal.sql.ForeignTableException;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Analyzes a {@link ComponentInitException}: a component could not be initialized. */
 final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<ComponentInitException> {
@@ -24,7 +26,25 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
         return new FailureAnalysis(String.join("\n", description), action(failure, reason), failure);
     }
 
+    private static String otherTableNames(ComponentInitException failure) {
+        String cure;
+        if (!failure.source().equals(ClusterDefaults.SOURCE)) {
+            cure = "Set the field that the cause names for the component in " + failure.source() + ".";
+        } else if (failure.displayName().contains("(state.")) {
+            cure = "Set inlay.state.prefix-new-tables=true, as inlay.defaults=2 does, or choose the names with"
+                    + " inlay.state.metadata.tablePrefix and inlay.state.metadata.metadataTableName.";
+        } else {
+            cure =
+                    "Set inlay.cluster.metadata.tablePrefix in all instances, for example to shop_inlay_. Jobs and events"
+                            + " in tables with the former prefix are not moved.";
+        }
+        return "Inlay needs another name for its table, and has not changed yours.\n" + cure;
+    }
+
     private static String action(ComponentInitException failure, Throwable reason) {
+        if (NestedExceptionUtils.getMostSpecificCause(reason) instanceof ForeignTableException) {
+            return otherTableNames(failure);
+        }
         boolean isRefusedLogin = LoginRefusedException.isCauseOf(reason);
         if (failure.source().equals(ClusterDefaults.SOURCE)) {
             // These components have neither initTimeout nor ignoreErrors for a user to set.

@@ -397,16 +397,29 @@ public record InlayProperties(
      *     a component with its name is configured.
      * @param transactional Whether calls of the StateClient bean and of repositories to the default store take part in the caller's
      *     JDBC, JPA or R2DBC transaction. The store must be a state.postgresql in the database of that transaction.
+     * @param prefixNewTables Whether a state store in PostgreSQL creates the tables inlay_state and inlay_metadata, instead of state
+     *     and dapr_metadata. Tables that exist are used under either name. Defaults to false, but to true with inlay.defaults=2.
      */
     public record State(
             @DefaultValue("statestore") String defaultStore,
             @Nullable Boolean embedded,
             @Nullable String path,
             @DefaultValue Map<String, String> metadata,
-            @DefaultValue("false") boolean transactional) {
+            @DefaultValue("false") boolean transactional,
+            @DefaultValue("false") boolean prefixNewTables) {
 
         @ConstructorBinding
         public State {}
+
+        /** Settings of a store whose new tables have Dapr's names. */
+        public State(
+                String defaultStore,
+                @Nullable Boolean embedded,
+                @Nullable String path,
+                Map<String, String> metadata,
+                boolean transactional) {
+            this(defaultStore, embedded, path, metadata, transactional, false);
+        }
 
         /** Settings of a store that takes no part in transactions. */
         public State(

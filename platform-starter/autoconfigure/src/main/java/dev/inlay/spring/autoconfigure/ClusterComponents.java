@@ -35,7 +35,10 @@ record ClusterComponents(Store store, InlayProperties properties) {
         metadata.remove("tablePrefix");
         metadata.remove("keyPrefix");
         metadata.putAll(properties.state().metadata());
-        return manifest(properties.state().defaultStore(), "state", store == Store.POSTGRESQL ? "v2" : "v1", metadata);
+        String name = properties.state().defaultStore();
+        return store == Store.POSTGRESQL
+                ? manifest(name, "state", "v2", RuntimePropertiesMapper.withTableNames(metadata, properties))
+                : manifest(name, "state", "v1", metadata);
     }
 
     private ComponentManifest broker() {

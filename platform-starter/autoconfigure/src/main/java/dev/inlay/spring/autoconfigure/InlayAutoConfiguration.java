@@ -149,6 +149,10 @@ public class InlayAutoConfiguration {
         if (warning != null) {
             LOG.warn(warning);
         }
+        String localFiles = LocalFileCheck.warning(properties, environment, runtime);
+        if (localFiles != null) {
+            LOG.warn(localFiles);
+        }
         String unusedState = UnusedStateCheck.warning(properties, environment, app);
         if (unusedState != null) {
             LOG.warn(unusedState);

@@ -161,17 +161,30 @@ final class RuntimePropertiesMapper {
         return all;
     }
 
-    private static ComponentManifest manifest(String name, InlayProperties.Component component) {
+    private ComponentManifest manifest(String name, InlayProperties.Component component) {
         String property = "inlay.components." + name;
         if (component.type() == null) {
             throw new InvalidConfigurationPropertyValueException(
                     property + ".type", null, "A component requires a type, such as state.redis.");
         }
-        return ComponentManifest.of(
-                        name, component.type(), component.version(), component.metadata(), ResourceSource.of(property))
+        Map<String, String> metadata = component.type().matches("(?i)state\\.postgres(ql)?")
+                ? withTableNames(component.metadata(), properties)
+                : component.metadata();
+        return ComponentManifest.of(name, component.type(), component.version(), metadata, ResourceSource.of(property))
                 .withScopes(component.scopes())
                 .withIgnoreErrors(component.ignoreErrors())
                 .withInitTimeout(component.initTimeout());
+    }
+
+    /** Applies {@code inlay.state.prefix-new-tables} to the metadata of a state store in PostgreSQL. */
+    static Map<String, String> withTableNames(Map<String, String> metadata, InlayProperties properties) {
+        Map<String, String> complete = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        complete.putAll(metadata);
+        if (!properties.state().prefixNewTables() || complete.containsKey("metadataTableName")) {
+            return metadata;
+        }
+        complete.putIfAbsent("prefixNewTables", "true");
+        return complete;
     }
 
     /**
@@ -199,11 +212,11 @@ final class RuntimePropertiesMapper {
         return properties.kubernetes().enabled()
                 ? "No state store is configured: the cluster has no Component '" + store + "' for app id '"
                         + runtime.app().appId() + "'. Create one, or correct its scopes. " + embedded
-                : "No state store is configured, and applications in other pods cannot be called: this pod runs in a"
-                        + " cluster, but the control plane has not configured it. Check that the pod has the"
+                : "Set inlay.cluster.store to postgresql or redis, or configure inlay.components." + store + ".type."
+                        + " No state store is configured, and applications in other pods cannot be called. If a control"
+                        + " plane should have configured this pod, check that the pod has the"
                         + " annotations dapr.io/enabled: \"true\" and inlay.dev/runtime: embedded and that the injector is"
-                        + " running, then delete the pod to have it created again. To run without a control plane, set"
-                        + " inlay.cluster.store, or configure inlay.components." + store + ".type. " + embedded;
+                        + " running, then delete the pod to have it created again. " + embedded;
     }
 
     private static ComponentManifest inMemory(String name, String type, Map<String, String> metadata) {
@@ -312,7 +325,7 @@ final class RuntimePropertiesMapper {
     }
 
     /** Prefers HOME over the system property user.home, as shells and the command line interface do. */
-    private Path dataFolder() {
+    Path dataFolder() {
         String home = environment.getProperty("HOME");
         return Path.of(StringUtils.hasText(home) ? home : System.getProperty("user.home"), ".inlay");
     }

@@ -30,6 +30,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
     static final List<Change> CHANGES = List.of(
             new Change(2, "inlay.outbox.jobs", "true"),
             new Change(2, "inlay.outbox.ordered-jobs", "true"),
+            new Change(2, "inlay.state.prefix-new-tables", "true"),
             new Change(2, "inlay.exact-json", "true"),
             new Change(2, "inlay.workflows.strict", "true"),
             new Change(2, "inlay.workflows.interrupt-activities", "true"),

@@ -21,7 +21,7 @@ class GreetingApplicationTests {
     void printsAGreeting(CapturedOutput output) {
         GreetingApplication.main(new String[] {"--name=Ada"});
 
-        assertThat(withoutSlowStart(output.getAll()))
+        assertThat(withoutWarningsOfMachine(output.getAll()))
                 .contains("Hello Ada")
                 .doesNotContain("Netty", "Tomcat", "WARN", "ERROR");
     }
@@ -52,13 +52,13 @@ class GreetingApplicationTests {
         }
 
         assertThat(application.exitValue()).isZero();
-        assertThat(withoutSlowStart(Files.readString(output.toPath(), StandardCharsets.UTF_8)))
+        assertThat(withoutWarningsOfMachine(Files.readString(output.toPath(), StandardCharsets.UTF_8)))
                 .contains("Hello world")
                 .doesNotContain("WARN", "ERROR", "Netty");
     }
 
-    /** That warning depends on the load of the machine. */
-    private static String withoutSlowStart(String log) {
-        return log.replaceAll(".* is not ready yet: .*", "");
+    /** These warnings depend on the load of the machine, and on whether it is a container. */
+    private static String withoutWarningsOfMachine(String log) {
+        return log.replaceAll(".*( is not ready yet: |Set inlay.cluster.store to ).*", "");
     }
 }

@@ -328,12 +328,32 @@ class DefaultStoreTests {
         });
         assertThat(output)
                 .contains(
+                        "Set inlay.cluster.store to postgresql or redis, or configure",
                         "No state store is configured",
                         "dapr.io/enabled: \"true\"",
                         "inlay.dev/runtime",
                         "inlay.state.embedded");
         pod.withPropertyValues("inlay.state.embedded=true")
                 .run(context -> assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)"));
+    }
+
+    @Test
+    void onAPlatformOnlyTheFilesThatNobodyHasChosenCauseAWarning(CapturedOutput output) {
+        ApplicationContextRunner dyno = application.withPropertyValues("spring.application.name=dyno", "DYNO=web.1");
+
+        dyno.withPropertyValues("inlay.state.embedded=true", "inlay.pubsub.embedded=true")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).doesNotContain("HEROKU");
+
+        dyno.withPropertyValues(
+                        "inlay.components.statestore.type=state.sqlite",
+                        "inlay.components.statestore.metadata.connectionString=" + folder().resolve("volume.db"))
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).contains("HEROKU, and keeps events in local files");
+
+        dyno.run(context -> assertThat(defaultStore(context)).isEqualTo("statestore (state.sqlite/v1)"));
+        assertThat(output)
+                .containsPattern("Set inlay.cluster.store .* HEROKU, and keeps state .* and events in local files");
     }
 
     private static String defaultStore(AssertableApplicationContext context) {

@@ -1,0 +1,2 @@
+/** An application that uses every table of Inlay, as users write it, so without annotations for null. */
+package com.example.depot;

@@ -1,0 +1,38 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.internal.sql.SqlFormat;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.test.util.ReflectionTestUtils;
+import reactor.core.publisher.Mono;
+
+/** The formats of the tables that the starter has in an application's PostgreSQL. */
+public final class OutboxFormats {
+
+    private OutboxFormats() {}
+
+    public static List<SqlFormat> all() {
+        return List.of(
+                of(OutboxTable.class, "inlay_outbox"),
+                of(RelayLease.class, "inlay_outbox_lease"),
+                of(InboxTable.class, "inlay_inbox"),
+                of(ActivityTable.class, ActivityTable.NAME));
+    }
+
+    private static SqlFormat of(Class<?> owner, String table) {
+        // A format depends only on the name of the product.
+        SqlDatabase database = (SqlDatabase) Proxy.newProxyInstance(
+                owner.getClassLoader(),
+                new Class<?>[] {SqlDatabase.class},
+                (proxy, method, arguments) -> Mono.just("PostgreSQL"));
+        List<?> definition = (List<?>) Objects.requireNonNull(ReflectionTestUtils.getField(owner, "DEFINITION"));
+        Schema schema = new Schema(
+                database,
+                false,
+                table,
+                List.of(definition.stream().map(String::valueOf).toList()));
+        Mono<SqlFormat> format = ReflectionTestUtils.invokeMethod(schema, "format");
+        return Objects.requireNonNull(format).blockOptional().orElseThrow();
+    }
+}

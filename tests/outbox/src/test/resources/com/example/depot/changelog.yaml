@@ -1,0 +1,3 @@
+databaseChangeLog:
+  - include:
+      file: db/inlay/postgresql/R__inlay.sql

@@ -22,4 +22,17 @@ public final class MissingTableException extends RuntimeException {
     MissingTableException(MissingTableException missing, String moreStatements) {
         super(missing.getMessage() + "\n" + moreStatements, missing.getCause());
     }
+
+    private MissingTableException(String message, Throwable cause) {
+        super(message, cause);
+    }
+
+    static MissingTableException ofForeignTable(String table, String statements, Throwable cause) {
+        return new MissingTableException(
+                "the application's database already has a table " + table
+                        + " that is not Inlay's, since it lacks some of the"
+                        + " columns below (cure: rename it, or choose another name with inlay.outbox.table or inlay.inbox.table)\n"
+                        + statements,
+                cause);
+    }
 }

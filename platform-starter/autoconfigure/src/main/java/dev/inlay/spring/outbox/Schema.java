@@ -4,6 +4,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.Migrator;
 import dev.inlay.internal.sql.SqlFormat;
+import dev.inlay.internal.sql.TableDefinition;
 import dev.inlay.internal.sql.VersionMark;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -87,10 +89,23 @@ final class Schema {
         ApplicationMigrationTarget target = new ApplicationMigrationTarget(database, table);
         Migrator migrator = new Migrator(target, format);
         return migrator.version()
+                .delayUntil(found -> found == 0 ? Mono.empty() : checkColumns(format))
                 .flatMap(found -> found < format.version() && mayCreate ? migrate(migrator, found) : Mono.just(found))
                 .flatMap(found -> found < format.version()
                         ? Mono.error(missing(format, found, target.lastFailure()))
                         : Mono.empty());
+    }
+
+    /** The first version has no mark, so only the columns tell the table from one of the application with the same name. */
+    private Mono<Void> checkColumns(SqlFormat format) {
+        return Flux.fromIterable(TableDefinition.allOf(format.steps().get(0)))
+                .map(definition -> String.join(", ", definition.columns()))
+                .concatMap(columns -> database.query(
+                                "SELECT " + columns + " FROM " + table + " WHERE 1 = 0", Map.of(), row -> true)
+                        .onErrorMap(
+                                InvalidDataAccessResourceUsageException.class,
+                                cause -> MissingTableException.ofForeignTable(table, statements(format, 0), cause)))
+                .then();
     }
 
     /** Asks the catalog first, so that looking for a missing table again and again fills no log of the server. */

@@ -19,7 +19,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.mockito.ArgumentCaptor;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -53,6 +56,23 @@ class InboxTableTests {
 
         verify(down, atLeastOnce()).getConnection();
         assertThat(isBlocked).isFalse();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void another_table_with_the_name_is_reported_and_keeps_its_rows(CapturedOutput output) {
+        DriverManagerDataSource source =
+                new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        JdbcTemplate table = new JdbcTemplate(source);
+        table.execute("CREATE TABLE inbox (app VARCHAR(9), handled_at BIGINT); INSERT INTO inbox VALUES ('shop', 1)");
+        try (JdbcDatabase jdbc = new JdbcDatabase(source, false, true)) {
+            InboxTable real = new InboxTable(jdbc, "shop", "inbox", true, Duration.ofDays(7), TimeSource.system());
+
+            real.start().then(real.deleteOld()).then(real.stop()).block(LIMIT);
+        }
+
+        assertThat(output).contains("a table inbox that is not Inlay's", "inlay.inbox.table");
+        assertThat(table.queryForList("SELECT app FROM inbox")).hasSize(1);
     }
 
     /** INSERT IGNORE would shorten ids, and the default collation ignores case. */

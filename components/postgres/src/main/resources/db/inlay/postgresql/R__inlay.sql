@@ -325,8 +325,21 @@ begin
   -- Storage settings. One that a table already has keeps its value.
   for item in
     select name, setting from (values
+      ('inlay_cluster_jobs', 'autovacuum_vacuum_scale_factor=0.01'),
+      ('inlay_cluster_jobs', 'autovacuum_vacuum_threshold=50'),
+      ('inlay_cluster_jobs', 'vacuum_index_cleanup=on'),
+      ('inlay_cluster_scheduler_replicas', 'autovacuum_vacuum_scale_factor=0.01'),
+      ('inlay_cluster_scheduler_replicas', 'autovacuum_vacuum_threshold=50'),
+      ('inlay_cluster_scheduler_replicas', 'vacuum_index_cleanup=on'),
+      ('inlay_outbox', 'autovacuum_vacuum_scale_factor=0.01'),
+      ('inlay_outbox', 'autovacuum_vacuum_threshold=50'),
+      ('inlay_outbox', 'vacuum_index_cleanup=on'),
+      ('inlay_outbox_lease', 'autovacuum_vacuum_scale_factor=0.01'),
+      ('inlay_outbox_lease', 'autovacuum_vacuum_threshold=50'),
+      ('inlay_outbox_lease', 'vacuum_index_cleanup=on'),
       ('inlay_pubsub_messages', 'autovacuum_vacuum_scale_factor=0'),
-      ('inlay_pubsub_messages', 'autovacuum_vacuum_threshold=10000')
+      ('inlay_pubsub_messages', 'autovacuum_vacuum_threshold=10000'),
+      ('inlay_pubsub_messages', 'vacuum_index_cleanup=on')
     ) settings (name, setting) join pg_class on oid = to_regclass(name)
     where pg_has_role(relowner, 'usage')
       and not exists (select from pg_options_to_table(reloptions) where option_name = split_part(setting, '=', 1))

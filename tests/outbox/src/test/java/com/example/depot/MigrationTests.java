@@ -49,7 +49,12 @@ class MigrationTests {
     private static final Path SOURCE = Path.of("../../components/postgres/src/main/resources", RESOURCE);
 
     /** The tables with storage settings, which an instance may apply only after its start. */
-    private static final List<String> QUEUES = List.of("inlay_pubsub_messages");
+    private static final List<String> QUEUES = List.of(
+            "inlay_cluster_jobs",
+            "inlay_cluster_scheduler_replicas",
+            "inlay_outbox",
+            "inlay_outbox_lease",
+            "inlay_pubsub_messages");
 
     @TempDir
     static Path home;

@@ -1,7 +1,5 @@
 package dev.inlay.brokers;
 
-import java.sql.Statement;
-import dev.inlay.lock.LockClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
 import dev.inlay.job.JobOptions;
+import dev.inlay.lock.LockClient;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.InlayDataSource;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -297,21 +297,38 @@ class PostgresDataSourceTests {
                 .isEmpty();
     }
 
-    @Test void theMemberListIsFollowedWhileAllSharedConnectionsWait() throws SQLException {
-var application = start(List.of(pool(url, null)), "inlay.cluster.metadata.maxConns=2", "inlay.cluster.metadata.timeout=10m");
-try (Connection holder = server.database(database).getConnection(); Statement statement = holder.createStatement()) {
-statement.execute("begin; lock table inlay_pubsub_messages, inlay_locks");
-application.getBean(PublishClient.class).publish("pubsub", "orders", 1).onErrorComplete().subscribe();
-application.getBean(LockClient.class).tryLock("mail").onErrorComplete().subscribe();
-await().atMost(Calls.TIMEOUT).until(() -> sql.queryForObject("select count(*) >= 2 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'", Boolean.class));
+    @Test
+    void theMemberListIsFollowedWhileAllSharedConnectionsWait() throws SQLException {
+        var application = start(
+                List.of(pool(url, null)), "inlay.cluster.metadata.maxConns=2", "inlay.cluster.metadata.timeout=10m");
+        try (Connection holder = server.database(database).getConnection();
+                Statement statement = holder.createStatement()) {
+            statement.execute("begin; lock table inlay_pubsub_messages, inlay_locks");
+            application
+                    .getBean(PublishClient.class)
+                    .publish("pubsub", "orders", 1)
+                    .onErrorComplete()
+                    .subscribe();
+            application
+                    .getBean(LockClient.class)
+                    .tryLock("mail")
+                    .onErrorComplete()
+                    .subscribe();
+            await().atMost(Calls.TIMEOUT)
+                    .until(() -> sql.queryForObject(
+                            "select count(*) >= 2 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'",
+                            Boolean.class));
 
-long version = sql.queryForObject("update inlay_cluster_list set version = version + 1 returning version", Long.class);
+            long version = sql.queryForObject(
+                    "update inlay_cluster_list set version = version + 1 returning version", Long.class);
 
-await().atMost(Calls.TIMEOUT).until(() -> sql.queryForObject("select max(acknowledged) from inlay_cluster_members", Long.class) >= version);
-}
-}
+            await().atMost(Calls.TIMEOUT)
+                    .until(() -> sql.queryForObject("select max(acknowledged) from inlay_cluster_members", Long.class)
+                            >= version);
+        }
+    }
 
-private void awaitRenewal() {
+    private void awaitRenewal() {
         String expiry = "select max(expires_at)::text from inlay_cluster_members";
         String before = sql.queryForObject(expiry, String.class);
         await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(sql.queryForObject(expiry, String.class))

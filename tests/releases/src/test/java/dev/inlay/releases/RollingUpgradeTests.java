@@ -1,18 +1,16 @@
 package dev.inlay.releases;
 
-import java.net.URISyntaxException;
-import org.springframework.transaction.TransactionManager;
-import org.springframework.jdbc.core.JdbcTemplate;
-import com.zaxxer.hikari.HikariDataSource;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionManager;
 
 /** The instances of a cluster of the last release are replaced one by one, while each calls actors, saves, publishes, schedules and runs workflows. */
 class RollingUpgradeTests {
@@ -32,7 +32,8 @@ class RollingUpgradeTests {
     private static final String STARTER = "inlay-spring-boot-starter";
     private static final int INSTANCES = 2;
 
-    private final List<ChildProcess> started = new ArrayList<>(); private final List<Path> ownLibraries = new ArrayList<>();
+    private final List<ChildProcess> started = new ArrayList<>();
+    private final List<Path> ownLibraries = new ArrayList<>();
 
     @TempDir
     Path folder;
@@ -48,13 +49,16 @@ class RollingUpgradeTests {
                 .setPGStartupWait(Duration.ofMinutes(1))
                 .start()) {
             for (Class<?> library : List.of(HikariDataSource.class, JdbcTemplate.class, TransactionManager.class)) {
-ownLibraries.add(Path.of(library.getProtectionDomain().getCodeSource().getLocation().toURI()));
-}
-new JdbcTemplate(server.getPostgresDatabase()).execute("create schema shop");
-upgrade(
+                ownLibraries.add(Path.of(library.getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI()));
+            }
+            new JdbcTemplate(server.getPostgresDatabase()).execute("create schema shop");
+            upgrade(
                     "--inlay.cluster.store=postgresql",
-// A release may have its tables in another schema than the pool.
-"--spring.datasource.hikari.connection-init-sql=set search_path to shop",
+                    // A release may have its tables in another schema than the pool.
+                    "--spring.datasource.hikari.connection-init-sql=set search_path to shop",
                     "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"));
         }
     }
@@ -122,7 +126,8 @@ upgrade(
     private void start(Repository libraries, String... store) throws IOException {
         Path home = Files.createTempDirectory(folder, "home");
         List<Path> classPath = new ArrayList<>(libraries.classPath(STARTER));
-        classPath.add(0, folder.resolve("classes")); classPath.addAll(ownLibraries);
+        classPath.add(0, folder.resolve("classes"));
+        classPath.addAll(ownLibraries);
         List<String> command = Commands.java(
                 home,
                 classPath,

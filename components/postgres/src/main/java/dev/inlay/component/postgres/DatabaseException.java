@@ -154,6 +154,7 @@ public final class DatabaseException extends InlayException implements Permanent
     public boolean isPermanent() {
         return has(NO_RIGHT)
                 || getCause() instanceof NewerFormatException
-                || getCause() instanceof ForeignTableException || getCause() instanceof InvalidComponentException;
+                || getCause() instanceof ForeignTableException
+                || getCause() instanceof InvalidComponentException;
     }
 }

@@ -1,16 +1,15 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
-import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
-import dev.inlay.cluster.internal.MemberStore.Renewal;
 import dev.inlay.cluster.internal.ClusterStore;
+import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
+import dev.inlay.cluster.internal.MemberStore.Renewal;
 import dev.inlay.internal.sql.Database;
-import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
 import dev.inlay.job.internal.sql.PostgresTime;
+import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.time.TimeSource;
@@ -87,7 +86,7 @@ final class PostgresClusterStore implements ClusterStore {
 
     private static final String HAS_UNICODE = "select getdatabaseencoding() in ('UTF8', 'SQL_ASCII')";
 
-private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final Server server;
     private final Database database;
@@ -96,7 +95,8 @@ private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final Queue<SqlJobStore> stores = new ConcurrentLinkedQueue<>();
     private final String prefix;
-    private final TimeSource time; private volatile boolean hasUnicode = true;
+    private final TimeSource time;
+    private volatile boolean hasUnicode = true;
 
     /** @param prefix what the names of the tables begin with */
     PostgresClusterStore(Server server, String prefix, TimeSource time) {
@@ -130,7 +130,8 @@ private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
         String tables = sql("%1$sversion, %1$smembers, %1$slist, %1$sdocuments, %1$sjobs, %1$sscheduler_replicas");
         // Opens the connection for renewals while the server has one.
         return server.migrate(format(prefix), List.of(), tables)
-                .then(renewals.queryFirst(HAS_UNICODE, row -> row.require(0, Boolean.class))).doOnNext(found -> hasUnicode = found)
+                .then(renewals.queryFirst(HAS_UNICODE, row -> row.require(0, Boolean.class)))
+                .doOnNext(found -> hasUnicode = found)
                 .then();
     }
 
@@ -140,7 +141,8 @@ private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
     public Mono<Boolean> put(String id, String description, Duration lease) {
-        return abortedOnCancel(renewals.queryFirst(sql(PUT), row -> row.require(0, Boolean.class), id, description, lease.toMillis()));
+        return abortedOnCancel(
+                renewals.queryFirst(sql(PUT), row -> row.require(0, Boolean.class), id, description, lease.toMillis()));
     }
 
     @Override
@@ -152,11 +154,12 @@ private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
                 lease.toMillis(),
                 acknowledgement.version(),
                 acknowledgement.draining());
-        return abortedOnCancel(renewal); }
+        return abortedOnCancel(renewal);
+    }
 
-/** The member gives up in time for another attempt, which must not wait for a silent connection. */
-private <T> Mono<T> abortedOnCancel(Mono<T> call) {
-return Mono.using(
+    /** The member gives up in time for another attempt, which must not wait for a silent connection. */
+    private <T> Mono<T> abortedOnCancel(Mono<T> call) {
+        return Mono.using(
                 AtomicBoolean::new, isAnswered -> call.doOnTerminate(() -> isAnswered.set(true)), isAnswered -> {
                     if (!isAnswered.get()) {
                         renewals.pool().abortRunning();
@@ -177,7 +180,8 @@ return Mono.using(
     @Override
     public Mono<Snapshot> list() {
         record Line(long version, Optional<Row> member) {}
-        return abortedOnCancel(renewals.read(session -> session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row)))))
+        return abortedOnCancel(renewals.read(
+                        session -> session.query(sql(LIST), row -> new Line(row.require(0, Long.class), member(row)))))
                 .map(lines -> new Snapshot(
                         lines.get(0).version(),
                         lines.stream().flatMap(line -> line.member().stream()).toList()));
@@ -211,7 +215,8 @@ return Mono.using(
 
     @Override
     public JobStore jobs(String namespace, String appId) {
-        SqlJobStore store = new SqlJobStore(JobScope.ofApplication(prefix, namespace, appId, hasUnicode), database, renewals);
+        SqlJobStore store =
+                new SqlJobStore(JobScope.ofApplication(prefix, namespace, appId, hasUnicode), database, renewals);
         stores.add(store);
         return store;
     }

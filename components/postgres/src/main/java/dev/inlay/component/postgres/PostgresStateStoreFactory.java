@@ -87,7 +87,10 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
         }
         Duration cleanupInterval = metadata.duration("cleanupInterval", Duration.ofHours(1));
         return new PostgresStateStore(
-                context, servers.shared(context, metadataName, choice.prefixed().metadataName()), choice, cleanupInterval);
+                context,
+                servers.shared(context, metadataName, choice.prefixed().metadataName()),
+                choice,
+                cleanupInterval);
     }
 
     /** It becomes a part of statements, with the suffix. */

@@ -134,7 +134,9 @@ public final class JdbcDatabase implements SqlDatabase, AutoCloseable {
         Boolean known = mayRoute;
         if (known == null) {
             known = !ConnectionPools.isPlain(dataSource)
-                    || managers.stream().filter(manager -> JdbcDatabases.dataSource(manager).allMatch(dataSource::equals)).anyMatch(manager -> ConnectionPools.mayRoute(manager, dataSource));
+                    || managers.stream()
+                            .filter(manager -> JdbcDatabases.dataSource(manager).allMatch(dataSource::equals))
+                            .anyMatch(manager -> ConnectionPools.mayRoute(manager, dataSource));
             mayRoute = known;
         }
         return known;

@@ -17,8 +17,10 @@ public record JobScope(boolean isPostgres, String jobs, String replicas, String 
 
     private static final String LAST_OF_UNICODE = Character.toString(Character.MAX_CODE_POINT);
 
-/** In a database with Unicode. */
-public JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix) { this(isPostgres, jobs, replicas, keyPrefix, LAST_OF_UNICODE); }
+    /** In a database with Unicode. */
+    public JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix) {
+        this(isPostgres, jobs, replicas, keyPrefix, LAST_OF_UNICODE);
+    }
 
     /** One application in the tables of a cluster on PostgreSQL. */
     public static JobScope ofApplication(String tablePrefix, String namespace, String appId, boolean hasUnicode) {
@@ -26,7 +28,8 @@ public JobScope(boolean isPostgres, String jobs, String replicas, String keyPref
                 true,
                 tablePrefix + "jobs",
                 tablePrefix + "scheduler_replicas",
-                encode(namespace) + "/" + encode(appId) + "/", hasUnicode ? LAST_OF_UNICODE : "~");
+                encode(namespace) + "/" + encode(appId) + "/",
+                hasUnicode ? LAST_OF_UNICODE : "~");
     }
 
     /** Without slashes, so that no application's prefix begins with another one. */

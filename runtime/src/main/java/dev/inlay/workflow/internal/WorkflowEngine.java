@@ -70,7 +70,8 @@ public final class WorkflowEngine {
                 stops, messenger, this::findActive, hindrances, LimitedWorker.activitySlots(settings), time);
         Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, workers, time);
         StoredWorkflows stored = storedWorkflows(context, types, actors);
-        Indexer indexer = new Indexer(context.app(), stored, time);
+        Indexer indexer =
+                new Indexer(context.app(), stored, settings.retention().values(), time);
         this.search = new WorkflowSearch(indexer);
         this.workflows = new WorkflowHost(
                 actors,

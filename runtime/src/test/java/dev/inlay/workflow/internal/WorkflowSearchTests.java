@@ -16,6 +16,7 @@ import dev.inlay.workflow.internal.search.WorkflowSearch.Page;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -310,6 +311,18 @@ class WorkflowSearchTests {
         }
 
         assertThat(lab.index.stored).containsOnlyKeys("b");
+    }
+
+    @Test
+    void withAShortRetentionATombstoneStaysForEightMinutes() {
+        lab.settings = new WorkflowSettings(false, 0, 0, Map.of("completed", SECOND));
+        lab.killAll();
+        for (String id : List.of("a", "b", "c")) {
+            lab.start("sequence", id, "0");
+            lab.pass(Duration.ofMinutes(7));
+        }
+
+        assertThat(lab.index.stored).containsOnlyKeys("b", "c");
     }
 
     @Test

@@ -9,6 +9,8 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Refusal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -28,11 +30,11 @@ import reactor.core.publisher.Mono;
  */
 public final class Indexer {
 
-    /** How long a tombstone rejects a late write that expects no row. */
-    private static final Duration TOMBSTONE_LIFETIME = Duration.ofHours(1);
+    private static final Duration MIN_TOMBSTONE_LIFETIME = Duration.ofMinutes(8);
+    private static final Duration MAX_TOMBSTONE_LIFETIME = Duration.ofHours(1);
 
-    /** Such a write is not sent any more after this time, as by a process that was paused. */
-    private static final Duration MAX_AGE = Duration.ofMinutes(10);
+    /** A write that expects no row is not sent any more after this time, as by a process that was paused. */
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     private static final int MAX_CONFLICTS = 10;
 
@@ -40,6 +42,9 @@ public final class Indexer {
     private final IndexAccess index;
     private final TimeSource time;
     private final Batcher<Write> batcher;
+
+    /** How long a tombstone rejects a late write that expects no row. */
+    private final Duration tombstoneLifetime;
 
     private static final class Write {
 
@@ -53,7 +58,11 @@ public final class Indexer {
         }
     }
 
-    public Indexer(AppIdentity app, StoredWorkflows stored, TimeSource time) {
+    /** @param retentions with short ones, tombstones would be most of the index */
+    public Indexer(AppIdentity app, StoredWorkflows stored, Collection<Duration> retentions, TimeSource time) {
+        Duration longest = retentions.stream().max(Duration::compareTo).orElse(MAX_TOMBSTONE_LIFETIME);
+        this.tombstoneLifetime = Collections.min(
+                List.of(MAX_TOMBSTONE_LIFETIME, Collections.max(List.of(MIN_TOMBSTONE_LIFETIME, longest))));
         this.stored = stored;
         this.index = new IndexAccess(stored.store(), app.namespaceOrDefault() + "/" + app.appId());
         this.time = time.uncontrolled();
@@ -124,7 +133,7 @@ public final class Indexer {
         }
         // Tombstones go at least as fast as they come, so they need no timer.
         return changes.stream().anyMatch(change -> change.row() == null)
-                ? open.write(changes, now).delayUntil(applied -> open.deleteTombstones(now.minus(TOMBSTONE_LIFETIME)))
+                ? open.write(changes, now).delayUntil(applied -> open.deleteTombstones(now.minus(tombstoneLifetime)))
                 : open.write(changes, now);
     }
 }

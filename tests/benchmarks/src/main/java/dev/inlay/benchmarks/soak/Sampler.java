@@ -10,8 +10,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Measures this JVM and its database. The name of a figure ends with its unit. */
 record Sampler(JdbcClient database) {
 
-    static final String INDEX = "state_workflows";
-
     Map<String, Long> sample() {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("heap after GC, KiB", heapAfterCollection() >> 10);
@@ -26,9 +24,6 @@ record Sampler(JdbcClient database) {
         for (String table : tables) {
             figures.put(table + ", KiB", number("pg_total_relation_size('" + table + "')") >> 10);
             figures.put(table + ", rows", number("count(*) from " + table));
-            if (table.endsWith(INDEX)) {
-                figures.put(table + " without tombstones, rows", number("count(created_at) from " + table));
-            }
         }
         return figures;
     }

@@ -24,9 +24,6 @@ public final class SoakBenchmark {
     /** Tells a whole line from one that is being written. */
     static final String END = ".";
 
-    /** Tombstones stay for an hour, which must fit into the warm-up. */
-    private static final int MINUTES_FOR_TOMBSTONES = 180;
-
     private static final int MAX_LOG_LINES = 20;
 
     private SoakBenchmark() {}
@@ -95,15 +92,8 @@ public final class SoakBenchmark {
             Series series = new Series(samples.stream()
                     .map(sample -> sample.getOrDefault(name, 0L))
                     .toList());
-            String result;
-            if (series.levelsOff(noise(name, plan))) {
-                result = "levels off";
-            } else if (name.contains(Sampler.INDEX + ",") && plan.minutes() < MINUTES_FOR_TOMBSTONES) {
-                result = "grows; tombstones are kept for an hour";
-            } else {
-                result = "**grows**";
-                isLevel = false;
-            }
+            boolean levelsOff = series.levelsOff(noise(name, plan));
+            isLevel &= levelsOff;
             out.printf(
                     Locale.ROOT,
                     "| %s | %,.0f | %,.0f | %,.0f | %s |%n",
@@ -111,7 +101,7 @@ public final class SoakBenchmark {
                     series.mean(0),
                     series.mean(1),
                     series.mean(2),
-                    result);
+                    levelsOff ? "levels off" : "**grows**");
         }
         return isLevel;
     }

@@ -9,6 +9,7 @@ import dev.inlay.peer.PeerTransport;
 import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
+import dev.inlay.time.TimeSource;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -59,6 +60,11 @@ final class FormerMemberTopology implements Topology {
         PeerTransport transport = factory.apply(guest.cluster().credentials());
         guest.cluster().use(transport);
         return transport;
+    }
+
+    @Override
+    public TimeSource sharedTime(TimeSource local) {
+        return guest.time();
     }
 
     @Override

@@ -6,10 +6,10 @@ import dev.inlay.component.ComponentContext;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorDetail;
 import dev.inlay.error.StateError;
+import dev.inlay.state.internal.KeyOwner;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,26 +36,11 @@ final class KeyPrefix {
 
     /** The prefix for a store. */
     static KeyPrefix of(ComponentContext context) {
-        String strategy = context.metadata().find("keyPrefix");
-        String owner = owner(strategy, context);
+        String owner = KeyOwner.of(context);
         if (owner != null && owner.contains(SEPARATOR)) {
             throw illegal(context.name(), owner);
         }
         return new KeyPrefix(context.name(), owner == null ? "" : owner + SEPARATOR);
-    }
-
-    private static @Nullable String owner(@Nullable String strategy, ComponentContext context) {
-        AppIdentity app = context.app();
-        if (strategy == null) {
-            return app.appId();
-        }
-        return switch (strategy.toLowerCase(Locale.ROOT)) {
-            case "appid" -> app.appId();
-            case "namespace" -> app.namespace().isEmpty() ? app.appId() : app.namespace() + "." + app.appId();
-            case "name" -> context.name();
-            case "none" -> null;
-            default -> strategy;
-        };
     }
 
     /** A sidecar with mTLS of release 002a84f9 has used the namespace {@code default} in this case; Dapr uses none. */

@@ -81,6 +81,11 @@ public final class ApplicationJobs {
                         : ready.evictExpired().then(listed(ready))));
     }
 
+    /** The same without evicting any. */
+    Mono<List<MemberDescription>> listed() {
+        return Mono.defer(store::whenReady).flatMap(this::listed);
+    }
+
     private Mono<List<MemberDescription>> listed(ClusterStore ready) {
         AppIdentity own = new AppIdentity(app.appId(), app.namespaceOrDefault());
         return Mono.defer(ready::list).map(list -> list.rows().stream()

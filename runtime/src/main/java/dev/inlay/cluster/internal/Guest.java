@@ -6,6 +6,7 @@ import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.job.internal.cluster.ClusterJobScheduler;
 import dev.inlay.job.internal.move.FormerCluster;
+import dev.inlay.job.internal.replica.DatabaseClock;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
@@ -27,7 +28,11 @@ public final class Guest {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
+    private static final Duration START_POLL = Duration.ofMillis(250);
+    private static final int MAX_START_POLLS = 120;
+
     private final Cluster cluster;
+    private final DatabaseClock clock;
     private final ApplicationJobs jobs;
     private final ClusterJobScheduler shared;
     private final TimeSource time;
@@ -57,9 +62,15 @@ public final class Guest {
                 trustDomain,
                 store,
                 time);
-        this.jobs = new ApplicationJobs(store, app);
-        this.shared = jobs.withoutTakeover(settings.lease(), gracePeriod, time);
+        this.clock = DatabaseClock.of(time, Mono.defer(store::whenReady).flatMap(ClusterStore::now));
+        this.jobs = new ApplicationJobs(store, app, clock.start());
+        this.shared = jobs.withoutTakeover(settings.lease(), gracePeriod, clock.time());
         this.time = time;
+    }
+
+    /** That of the database during the visit, and otherwise that of the instance's own scheduler. */
+    public TimeSource time() {
+        return clock.time().equals(time) ? time : time.withClock(() -> (isVisiting() ? clock.time() : time).now());
     }
 
     public Cluster cluster() {
@@ -78,7 +89,8 @@ public final class Guest {
 
     /** The visit ends before the jobs move, so that no new one stays behind. */
     public FormerCluster asSource() {
-        return jobs.asSource(decide().then(jobs.members())
+        // After an outage of the database all leases have expired. The membership of a visit waits before it evicts.
+        return jobs.asSource(decide().then(Mono.defer(() -> isVisiting() ? jobs.listed() : jobs.members()))
                 .flatMap(members -> members.isEmpty() ? left.thenReturn(false) : Mono.just(true)));
     }
 
@@ -89,8 +101,15 @@ public final class Guest {
 
     private Mono<Void> decideOnce() {
         return jobs.members()
+                // A member names its actor types only when it has started.
+                .expand(members -> members.isEmpty() || members.stream().anyMatch(MemberDescription::isServing)
+                        ? Mono.empty()
+                        : Mono.delay(START_POLL, time.uncontrolled().scheduler())
+                                .then(jobs.members()))
+                .take(MAX_START_POLLS)
+                .last()
                 .filter(members -> !members.isEmpty())
-                .flatMap(members -> cluster.join().doOnSuccess(joined -> beginVisit(members)))
+                .flatMap(members -> cluster.join().then(clock.start()).doOnSuccess(joined -> beginVisit(members)))
                 .doOnError(error -> LOG.warn(
                         "This instance runs alone, although its application may have members in the cluster: {}",
                         ErrorMessages.of(error)))
@@ -128,6 +147,7 @@ public final class Guest {
     /** Leaving changes the placement of the cluster, which wakes the calls that wait for a host. */
     private Mono<Void> leaveOnce() {
         phase.set(Phase.ALONE);
+        clock.stop();
         return Mono.when(cluster.leave(), shared.close());
     }
 }

@@ -354,7 +354,7 @@ class ClusterSimulationTests {
     void withAnyBrokenConnectionsTheListSettlesOnHostsThatReachEachOther() {
         startSettled(5);
         for (int i = 0; i < 20; i++) {
-            int links = random.nextInt() & random.nextInt();
+            int links = random.ints(2).reduce(-1, (a, b) -> a & b);
             isBlocked = (from, to) ->
                     !from.equals(to) && ((links >> (5 * instances.indexOf(from) + instances.indexOf(to))) & 1) == 1;
             run(ofSeconds(30));

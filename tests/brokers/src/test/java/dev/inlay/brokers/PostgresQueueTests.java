@@ -134,6 +134,8 @@ class PostgresQueueTests {
     @Test
     void no_statement_for_a_job_reads_the_dead_rows() {
         JobStore jobs = join("one");
+        // Its lock would keep the store from applying its settings.
+        sql.execute("alter table inlay_cluster_jobs set (autovacuum_enabled = false)");
         Trigger job = job("report", NOW);
         sql.update("""
         insert into inlay_cluster_jobs (job_key, generation, queue, due_at, tick_at, created_at, triggered, failures, definition)

@@ -371,6 +371,17 @@ class PostgresStateStoreTests {
     }
 
     @Test
+    void the_values_of_an_earlier_release_are_found_by_their_own_key_prefix() throws IOException {
+        open("v2", Map.of("prefixNewTables", "true"));
+        sql.execute(new ClassPathResource("dev/inlay/component/postgres/state-v2.sql").getContentAsString(UTF_8));
+        sql.execute(
+                "insert into state (key, value) values ('shared||a', '1'), ('a', '1'); insert into inlay_state (key, value) values ('other||a', '2')");
+
+        assertThat(get(open("v2", Map.of("keyPrefix", "shared")), "shared||a")).isNotNull();
+        assertThat(get(open("v2", Map.of("keyPrefix", "none")), "a")).isNotNull();
+    }
+
+    @Test
     void a_store_keeps_its_table_beside_one_that_is_configured_with_the_prefixed_names() {
         Calls.await(open("v2", Map.of()).set(set("a", "1")));
         open("v2", Map.of("tablePrefix", "inlay_", "metadataTableName", "inlay_metadata"));

@@ -16,16 +16,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** An instance that cannot or must not host strands no work of its cluster. */
 @Tag("slow")
@@ -207,5 +210,24 @@ class OddInstanceTests {
         successor.order("4");
         awaitOrders("3", "4");
         await().atMost(LIMIT).until(() -> successor.jobs().blocking().get("mail-later") != null);
+    }
+
+    @Test
+    void anInstanceThatIsNoMemberWaitsForAMemberThatIsStarting() {
+        Desk server = start("postgresql", "server");
+        JdbcTemplate sql = new JdbcTemplate(postgres.getPostgresDatabase());
+        String members = appId.replace('-', '_') + "_cluster_members";
+        String started = sql.queryForObject("select description from " + members, String.class);
+        // The version of the list stays, so the member does not correct its description.
+        sql.execute("update " + members
+                + " set description = description::jsonb || '{\"serving\": false, \"actorTypes\": []}'");
+
+        CompletableFuture<Desk> command = CompletableFuture.supplyAsync(
+                () -> start("postgresql", "command", NO_MEMBER), task -> new Thread(task).start());
+        await().during(Duration.ofSeconds(3)).atMost(LIMIT).until(() -> !command.isCompletedExceptionally());
+        sql.update("update " + members + " set description = ? where description::jsonb ->> 'client' is null", started);
+
+        assertThat(command).succeedsWithin(LIMIT);
+        assertThat(command.join().hostsOfShelves()).isEqualTo(server.hostsOfShelves());
     }
 }

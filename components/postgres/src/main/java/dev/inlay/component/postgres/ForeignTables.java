@@ -8,6 +8,8 @@ import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.TableDefinition;
 import java.sql.SQLException;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds objects of the application that have the names of a component's tables, before a migration can change them. Blocks. */
 final class ForeignTables {
@@ -22,6 +24,12 @@ final class ForeignTables {
               and (strpos($1, '.') > 0 or n.nspname = current_schema())
               and not exists (select from pg_attribute where attrelid = t.typrelid and attname = wanted)""";
 
+    private static final String OTHER_SCHEMA = """
+        select nspname from pg_class c join pg_namespace n on n.oid = relnamespace
+        where c.oid = to_regclass($1) and strpos($1, '.') = 0 and nspname <> current_schema()""";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ForeignTables.class);
+
     private ForeignTables() {}
 
     /** The version of the tables; 0 if there are none and their names are free. */
@@ -30,6 +38,17 @@ final class ForeignTables {
         int version = new BlockingMigrator(session.connection(), dialect, format).version();
         if (version == 0) {
             check(session, format.steps().get(0), "tablePrefix");
+        } else {
+            for (String schema : session.query(
+                    OTHER_SCHEMA,
+                    row -> row.require(0, String.class),
+                    format.mark().table())) {
+                LOG.warn(
+                        "Inlay uses {} in the schema {}, which is not the first of the search path. Other environments may share it"
+                                + " (cure: take that schema out of the search path, or name the intended schema in tablePrefix and metadataTableName)",
+                        format.name(),
+                        schema);
+            }
         }
         return version;
     }

@@ -117,7 +117,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
 
     @Override
     public Mono<Void> init() {
-        return choice.open(server, context.app().appId())
+        return choice.open(server, context)
                 .doOnNext(this::use)
                 .flatMap(chosen -> select(statements.select, row -> true, ""))
                 .onErrorMap(DatabaseException.class, this::withAdviceOnTable)

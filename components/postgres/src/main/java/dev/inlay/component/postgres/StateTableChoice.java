@@ -1,10 +1,13 @@
 package dev.inlay.component.postgres;
 
+import dev.inlay.component.ComponentContext;
 import dev.inlay.internal.sql.Session;
+import dev.inlay.state.internal.KeyOwner;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -38,9 +41,9 @@ record StateTableChoice(StateTable plain, StateTable prefixed, boolean prefixesN
     private record Choice(StateTable table, List<String> locks) {}
 
     /** Creates or migrates the chosen tables. */
-    Mono<StateTable> open(Server server, String appId) {
+    Mono<StateTable> open(Server server, ComponentContext store) {
         return server.database(Map.of())
-                .read(session -> choose(session, appId))
+                .read(session -> choose(session, store))
                 .flatMap(choice -> {
                     StateTable table = choice.table();
                     return server.migrate(table.format(), choice.locks(), table.name() + ", " + table.metadataName())
@@ -51,7 +54,7 @@ record StateTableChoice(StateTable plain, StateTable prefixed, boolean prefixesN
                         .onRetryExhaustedThrow((retry, last) -> last.failure()));
     }
 
-    private Choice choose(Session session, String appId) throws SQLException {
+    private Choice choose(Session session, ComponentContext store) throws SQLException {
         Mark ofPlain = mark(session, plain);
         Mark ofPrefixed = mark(session, prefixed);
         if (ofPlain == Mark.ABSENT && ofPrefixed == Mark.ABSENT) {
@@ -61,7 +64,7 @@ record StateTableChoice(StateTable plain, StateTable prefixed, boolean prefixesN
         if (ofPlain == Mark.PRESENT
                 && ofPrefixed == Mark.PRESENT
                 && !plain.name().equals(prefixed.name())) {
-            table = oneOfBoth(session, appId);
+            table = oneOfBoth(session, store);
         }
         return new Choice(table, table.lockAgainstDapr());
     }
@@ -93,33 +96,35 @@ record StateTableChoice(StateTable plain, StateTable prefixed, boolean prefixesN
     }
 
     /** A program that does not know the prefixed table, as daprd or an earlier release, adds the other one. */
-    private StateTable oneOfBoth(Session session, String appId) throws SQLException {
+    private StateTable oneOfBoth(Session session, ComponentContext store) throws SQLException {
         if (!holds(
                 session, "exists (select from " + prefixed.metadataName() + " where key = '" + DEFAULT_NAMES + "')")) {
             return plain;
         }
-        if (!hasValues(session, plain, appId)) {
+        if (!hasValues(session, plain, store)) {
             return prefixed;
         }
-        if (!hasValues(session, prefixed, appId)) {
+        if (!hasValues(session, prefixed, store)) {
             return plain;
         }
         LOG.warn(
                 "The values of {} in the table {} are kept, but not used, because the table {} has values of this application, too. An"
                         + " earlier release or daprd has written them (cure: copy the rows that you need, and delete them in {})",
-                appId,
+                store.app().appId(),
                 plain.name(),
                 prefixed.name(),
                 plain.name());
         return prefixed;
     }
 
-    private static boolean hasValues(Session session, StateTable table, String appId) throws SQLException {
+    private static boolean hasValues(Session session, StateTable table, ComponentContext store) throws SQLException {
         return isReadable(session, table.name())
                 && session.queryFirst(
-                                "select 1 from " + table.name() + " where starts_with(key, $1) limit 1",
+                                "select 1 from " + table.name()
+                                        + " where starts_with(key, $1) or substr(key, 1, greatest(0, strpos(key, '||') - 1)) = $2 limit 1",
                                 row -> true,
-                                appId + "||")
+                                store.app().appId() + "||",
+                                Objects.requireNonNullElse(KeyOwner.of(store), ""))
                         != null;
     }
 

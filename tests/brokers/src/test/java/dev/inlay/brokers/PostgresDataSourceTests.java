@@ -48,7 +48,9 @@ import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -100,6 +102,15 @@ class PostgresDataSourceTests {
     @InlayDataSource
     static class Qualified extends HikariDataSource {}
 
+    static class Orders {
+        @Bean
+        @InlayDataSource
+        @ConfigurationProperties("orders.database")
+        HikariDataSource ordersDataSource() {
+            return new HikariDataSource();
+        }
+    }
+
     PostgresDataSourceTests(PostgresServer server) {
         this.server = server;
     }
@@ -146,7 +157,9 @@ class PostgresDataSourceTests {
                         "inlay.cluster.store=postgresql",
                         "inlay.host-address=127.0.0.1")
                 .properties(properties)
+                .sources(beans.stream().filter(Class.class::isInstance).toArray(Class<?>[]::new))
                 .initializers(context -> IntStream.range(0, beans.size())
+                        .filter(i -> !(beans.get(i) instanceof Class))
                         .forEach(i -> context.getBeanFactory().registerSingleton("bean" + i, beans.get(i))))
                 .run("--HOME=" + folder);
         resources.push(application);
@@ -415,7 +428,10 @@ class PostgresDataSourceTests {
         assertThatThrownBy(() -> start(List.of(pool(url, null), pool(url, TO_STAGING))))
                 .hasStackTraceContaining("[bean0, bean1] (cure: put @InlayDataSource");
 
-        start(List.of(pool(url, null), configured(new Qualified(), url, TO_STAGING)));
+        start(
+                List.of(pool(url, null), Orders.class),
+                "orders.database.jdbc-url=" + url + "?user=postgres",
+                "orders.database.schema=Staging");
 
         assertThat(schemas()).containsExactly("Staging");
     }

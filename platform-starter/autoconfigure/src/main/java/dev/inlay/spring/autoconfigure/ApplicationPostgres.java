@@ -1,10 +1,10 @@
 package dev.inlay.spring.autoconfigure;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.PostgresUrl;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.internal.sql.ConnectionSource;
-import dev.inlay.internal.sql.PostgresUrl;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.Option;

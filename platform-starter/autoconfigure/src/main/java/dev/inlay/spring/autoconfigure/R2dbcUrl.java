@@ -1,6 +1,6 @@
 package dev.inlay.spring.autoconfigure;
 
-import dev.inlay.internal.sql.PostgresUrl;
+import dev.inlay.component.internal.PostgresUrl;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.Option;
 import java.util.HashMap;

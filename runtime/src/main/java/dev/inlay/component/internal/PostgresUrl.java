@@ -1,4 +1,4 @@
-package dev.inlay.internal.sql;
+package dev.inlay.component.internal;
 
 import dev.inlay.component.InvalidComponentException;
 import java.net.URLDecoder;

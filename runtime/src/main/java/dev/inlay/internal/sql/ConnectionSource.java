@@ -13,6 +13,9 @@ public interface ConnectionSource {
     /** Where the database is, for messages. Without a password. */
     String address();
 
+    /** The URL of this moment without its parameters, which is cheaper to read than a login; empty if it is not known. May block. */
+    String url();
+
     /** How the application would open a connection now. May block, as for an access token. */
     Login login() throws SQLException;
 

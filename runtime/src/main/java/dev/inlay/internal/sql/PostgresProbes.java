@@ -11,7 +11,7 @@ public final class PostgresProbes {
     public static final String IS_WRITABLE = "select current_setting('transaction_read_only') = 'off'";
 
     /** A text that changes with a failover or a restart, after which the last commits may be missing. */
-    public static final String SERVER_RUN = "select extract(epoch from pg_postmaster_start_time())::text";
+    public static final String SERVER_RUN = "select " + VacuumWatch.SERVER;
 
     /** The SQLSTATE of a write to a read-only server. */
     public static final String READ_ONLY = "25006";

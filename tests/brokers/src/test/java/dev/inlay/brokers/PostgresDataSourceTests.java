@@ -424,6 +424,32 @@ class PostgresDataSourceTests {
     }
 
     @Test
+    void aClosedApplicationLeavesNoConnectionsAndARunningOneFollowsANewUrl() {
+        start(
+                        List.of(new DriverManagerDataSource(url, "postgres", "")),
+                        "inlay.cluster.metadata.connectionMaxIdleTime=1h")
+                .close();
+        awaitNoConnections();
+        sql.execute("create database copy_" + database + " template " + database);
+        HotSwappableTargetSource scope = new HotSwappableTargetSource(pool(url, null));
+        var application = start(List.of(ProxyFactory.getProxy(DataSource.class, scope), new Handlers()));
+
+        scope.swap(pool(url(server.port(), "copy_" + database), null));
+
+        awaitNoConnections();
+        save(application, "moved");
+        sql = new JdbcTemplate(server.database("copy_" + database));
+        assertThat(keys("public")).contains("shop||moved");
+    }
+
+    private void awaitNoConnections() {
+        await().atMost(Calls.TIMEOUT).untilAsserted(() -> assertThat(
+                        sql.queryForList(
+                                "select query from pg_stat_activity where datname = current_database() and application_name = 'inlay'"))
+                .isEmpty());
+    }
+
+    @Test
     void theQualifierChoosesAmongSeveral() {
         assertThatThrownBy(() -> start(List.of(pool(url, null), pool(url, TO_STAGING))))
                 .hasStackTraceContaining("[bean0, bean1] (cure: put @InlayDataSource");

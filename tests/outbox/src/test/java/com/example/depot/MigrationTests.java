@@ -282,4 +282,13 @@ class MigrationTests {
         assertThat(output).contains(table + " that is not", cure).doesNotContain("reachable");
         assertThat(structure()).filteredOn(line -> line.startsWith(table + " ")).hasSize(1);
     }
+
+    @Test
+    void withoutTheMigrationAUserWithoutDdlRightsIsToldOfIt(CapturedOutput output) {
+        assertThatException().isThrownBy(() -> start("clerk").close());
+
+        assertThat(output)
+                .contains("classpath:db/inlay/postgresql", "search path")
+                .doesNotContain("reachable");
+    }
 }

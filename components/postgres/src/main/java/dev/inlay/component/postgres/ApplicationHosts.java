@@ -47,6 +47,11 @@ record ApplicationHosts(ConnectionSource source, Duration connectTimeout, boolea
                 : List.of(host(source.address(), url, pooled, login));
     }
 
+    @Override
+    public String url() {
+        return source.url();
+    }
+
     private Host host(String address, String url, Properties pooled, Login login) {
         Properties direct = (Properties) pooled.clone();
         direct.setProperty("prepareThreshold", isCaching ? "1" : "0");

@@ -87,6 +87,7 @@ record ChannelListener(PostgresConnector connector, Duration timeout, TimeSource
             }
             // A connection that only waits would not notice for hours that its server has vanished or was demoted.
             if (time.since(checked).compareTo(CHECK_INTERVAL) >= 0) {
+                connector.checkUrl(session);
                 PostgresProbes.checkWritable(session);
                 checked = time.nanoTime();
             }

@@ -67,7 +67,7 @@ final class FormerTables implements TableLocation {
             if (settings.compareAndSet(null, found) && found.containsKey("search_path")) {
                 LOG.warn(
                         "The component {} keeps using its tables in the search path {}, where an earlier release has put them, although the application works in another schema."
-                                + " Environments that differ only in their schema share these tables (cure: stop all instances and move the tables with ALTER TABLE ... SET SCHEMA;"
+                                + " Environments that differ only in their schema share these tables (cure: stop all instances and move the tables with ALTER TABLE ... SET SCHEMA, after you have dropped any empty copies that a migration has made;"
                                 + " if they belong to another environment, set the metadata field findFormerTables to false)",
                         component.name(),
                         found.get("search_path"));

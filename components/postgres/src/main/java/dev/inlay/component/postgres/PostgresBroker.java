@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.component.internal.SharesResources;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.Jitter;
@@ -34,7 +35,7 @@ import reactor.util.retry.Retry;
  * notifications, which all subscriptions get on one connection; as a notification can be lost with its connection, members also look
  * from time to time.
  */
-final class PostgresBroker implements MessageBroker, OwnDeadLetters {
+final class PostgresBroker implements MessageBroker, OwnDeadLetters, SharesResources {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresBroker.class);
 

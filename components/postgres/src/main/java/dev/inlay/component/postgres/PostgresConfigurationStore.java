@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.component.internal.SharesResources;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.configuration.internal.Items;
@@ -20,7 +21,7 @@ import reactor.core.publisher.Mono;
  * several rows: that with the greatest version counts, and a version that is no whole number counts as -1. Where Dapr takes any
  * of several rows, this store compares the texts, so that each read has the same result.
  */
-final class PostgresConfigurationStore implements ConfigurationStore {
+final class PostgresConfigurationStore implements ConfigurationStore, SharesResources {
 
     private static final String SELECT = """
             select distinct on (key) key::text, coalesce(value::text, ''), coalesce(version::text, ''),

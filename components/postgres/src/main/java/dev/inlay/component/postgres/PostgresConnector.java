@@ -9,16 +9,15 @@ import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.time.Durations;
+import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.DetachedThreads;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -40,7 +39,7 @@ final class PostgresConnector implements Connector {
 
     private final Semaphore logins = new Semaphore(MAX_PENDING_LOGINS);
     private final ThreadFactory threads = DetachedThreads.factory("inlay-postgres-login");
-    private final Map<Session, String> users = Collections.synchronizedMap(new WeakHashMap<>());
+    private final SessionLogins sessions;
     private final String address;
     private final Hosts hosts;
     private final Duration loginTimeout;
@@ -56,6 +55,11 @@ final class PostgresConnector implements Connector {
     /** The servers with the settings of this moment. May block. */
     interface Hosts {
         List<Host> current() throws SQLException;
+
+        /** Changes when open connections must be replaced; empty if it is not known. */
+        default String url() {
+            return "";
+        }
     }
 
     /**
@@ -70,6 +74,7 @@ final class PostgresConnector implements Connector {
     PostgresConnector(String address, Hosts hosts, Duration loginTimeout, Map<String, String> sessionSettings) {
         this.address = address;
         this.hosts = hosts;
+        this.sessions = new SessionLogins(hosts::url, TimeSource.system());
         this.loginTimeout = loginTimeout;
         this.sessionSettings = sessionSettings;
     }
@@ -91,11 +96,12 @@ final class PostgresConnector implements Connector {
 
     /** Whether a new connection would log in as another user, as with the short-lived users of Vault. Blocks. */
     boolean hasFormerUser(Session session) throws SQLException {
-        return !userOf(currentHosts().get(0).direct()).equals(users.get(session));
+        return !sessions.hasUserOf(session, currentHosts().get(0).direct());
     }
 
-    private static String userOf(Login login) {
-        return login.properties().getProperty("user", "");
+    /** See {@link SessionLogins#checkUrl}. */
+    void checkUrl(Session session) throws SQLException {
+        sessions.checkUrl(session);
     }
 
     /** Within the timeout of a login, because the application's code may ask a service for the password. */
@@ -132,6 +138,7 @@ final class PostgresConnector implements Connector {
 
     @Override
     public Session open() throws SQLException {
+        String url = sessions.readUrl();
         List<Host> current = currentHosts();
         CompletableFuture<Session> winner = new CompletableFuture<>();
         List<DatabaseException> failures = new CopyOnWriteArrayList<>();
@@ -143,7 +150,9 @@ final class PostgresConnector implements Connector {
             }
             throw new SQLException(DatabaseException.ofAll(failures));
         }
-        return Objects.requireNonNull(winner.getNow(null));
+        Session session = Objects.requireNonNull(winner.getNow(null));
+        sessions.add(session, url, current.get(0).direct());
+        return session;
     }
 
     /** Returns when one host has accepted, or all have failed or timed out. */
@@ -230,7 +239,7 @@ final class PostgresConnector implements Connector {
             if (prepare.run(session) != null) {
                 // The timeout was for the login. Calls have their own.
                 session.limitResponseTime(Duration.ZERO);
-                users.put(session, userOf(login));
+
                 prepared = session;
             }
             return prepared;
@@ -244,7 +253,7 @@ final class PostgresConnector implements Connector {
     @Override
     public Fault classify(SQLException error) {
         // As after a failover, all connections are replaced and the work is repeated.
-        return error instanceof SessionSettings.FormerUserException
+        return error instanceof SessionLogins.OutdatedException
                 ? Fault.READ_ONLY
                 : DatabaseException.of(address, error).fault();
     }

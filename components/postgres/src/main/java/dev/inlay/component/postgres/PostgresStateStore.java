@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.ComponentContext;
+import dev.inlay.component.internal.SharesResources;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -29,7 +30,7 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /** Stores state in PostgreSQL, in the same tables as Dapr. */
-final class PostgresStateStore extends StateOperations implements JoinableStore, IndexedStore {
+final class PostgresStateStore extends StateOperations implements JoinableStore, IndexedStore, SharesResources {
 
     /** Every statement finds its rows by their keys, whatever the statistics of a new table say, so one plan serves all executions. */
     private static final Map<String, String> SETTINGS = Map.of(

@@ -41,6 +41,7 @@ final class SessionSettings implements SessionSetup {
 
     @Override
     public <T> @Nullable T run(Session session, Work<T> work) throws SQLException {
+        connector.checkUrl(session);
         try {
             return connector.isPooled() ? runBehindPooler(session, work) : runDirectly(session, work);
         } catch (SQLException e) {
@@ -48,18 +49,9 @@ final class SessionSettings implements SessionSetup {
             if (String.valueOf(e.getSQLState()).startsWith("42")
                     && session.isOpen()
                     && connector.hasFormerUser(session)) {
-                throw new FormerUserException(e);
+                throw new SessionLogins.OutdatedException(e);
             }
             throw e;
-        }
-    }
-
-    /** The work has had no effect, and may succeed on a new connection. */
-    static final class FormerUserException extends SQLException {
-        private static final long serialVersionUID = 1;
-
-        FormerUserException(SQLException cause) {
-            super(cause.getMessage(), cause.getSQLState(), cause);
         }
     }
 

@@ -28,6 +28,7 @@ final class ClusterConfigurer {
     /** A shorter lease would end in an ordinary pause of the garbage collector or the database. */
     private static final Duration MIN_LEASE = Duration.ofSeconds(1);
 
+    private static final List<String> SERVER_FIELDS = List.of("connectionString", "url", "host", "hostaddr");
     private static final Set<String> LOCAL_STORES = Set.of("state.sqlite", "state.in-memory");
 
     private final InlayProperties properties;
@@ -85,7 +86,7 @@ final class ClusterConfigurer {
             throw invalid(
                     "The components for PostgreSQL are missing. Add the dependency dev.inlay:inlay-component-postgres.");
         }
-        if (DefaultConnectionFactory.SERVER_FIELDS.stream().anyMatch(this::hasField)) {
+        if (SERVER_FIELDS.stream().anyMatch(this::hasField)) {
             return;
         }
         ApplicationPostgres database = context.getBean(ApplicationPostgres.class);

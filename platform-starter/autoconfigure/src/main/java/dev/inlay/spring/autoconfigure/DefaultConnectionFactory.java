@@ -17,8 +17,6 @@ import java.util.function.Supplier;
 record DefaultConnectionFactory(ComponentFactory factory, Supplier<ApplicationPostgres> database)
         implements ComponentFactory {
 
-    static final List<String> SERVER_FIELDS = List.of("connectionString", "url", "host", "hostaddr");
-
     @Override
     public String type() {
         return factory.type();

@@ -5,6 +5,8 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.internal.ClusterDefaults;
 import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.internal.sql.ForeignTableException;
+import dev.inlay.internal.sql.PostgresProbes;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -13,6 +15,9 @@ import org.springframework.core.NestedExceptionUtils;
 
 /** Analyzes a {@link ComponentInitException}: a component could not be initialized. */
 final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<ComponentInitException> {
+
+    /** A SQLSTATE. */
+    private static final String NO_RIGHT = "42501";
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, ComponentInitException failure) {
@@ -47,6 +52,16 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
         }
         boolean isRefusedLogin = LoginRefusedException.isCauseOf(reason);
         if (failure.source().equals(ClusterDefaults.SOURCE)) {
+            String state = NestedExceptionUtils.getMostSpecificCause(reason) instanceof SQLException sql
+                    ? sql.getSQLState()
+                    : null;
+            if (NO_RIGHT.equals(state)) {
+                return "Add Inlay's migration, classpath:db/inlay/postgresql, to Flyway or Liquibase, and grant the rights on its tables (see docs/cluster.md)."
+                        + "\nThe schema of the migration must be in the search path of the application's connections, as with spring.datasource.hikari.schema.";
+            }
+            if (PostgresProbes.READ_ONLY.equals(state)) {
+                return "Connect to the primary. With a routing DataSource, make the primary its default target, or put @InlayDataSource on the primary's bean.";
+            }
             // These components have neither initTimeout nor ignoreErrors for a user to set.
             return isRefusedLogin
                     ? "Correct the user, password or database in the application's connection settings or inlay.cluster.metadata."

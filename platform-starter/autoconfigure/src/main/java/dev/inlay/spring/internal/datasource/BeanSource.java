@@ -99,6 +99,15 @@ final class BeanSource implements ConnectionSource {
         return settings;
     }
 
+    @Override
+    public String url() {
+        try {
+            return Logins.urlOf(Wrappers.innermost(current())).split("\\?", 2)[0];
+        } catch (RuntimeException whileItsScopeCloses) {
+            return "";
+        }
+    }
+
     boolean hasUrl(String other) {
         return url.equals(other);
     }

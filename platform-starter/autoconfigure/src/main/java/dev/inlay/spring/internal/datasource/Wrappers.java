@@ -1,8 +1,13 @@
 package dev.inlay.spring.internal.datasource;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +22,6 @@ final class Wrappers {
     private static final Map<String, Class<?>> KNOWN = present(ROUTER, Logins.HIKARI, Logins.TOMCAT, Logins.DBCP);
 
     static final boolean HAS_SPRING_JDBC = KNOWN.containsKey(ROUTER);
-
-    /** Wrappers may refer to each other. */
-    private static final int MAX_DEPTH = 16;
 
     private Wrappers() {}
 
@@ -54,7 +56,13 @@ final class Wrappers {
     }
 
     private static Stream<DataSource> layers(DataSource source) {
-        return Stream.iterate(source, Wrappers::inner).limit(MAX_DEPTH);
+        List<DataSource> layers = new ArrayList<>();
+        Set<DataSource> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (DataSource layer = source; seen.add(layer); layer = inner(layer)) {
+            layers.add(layer);
+        }
+
+        return layers.stream();
     }
 
     /** The same one if there is none. */

@@ -10,7 +10,6 @@ import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
 import dev.inlay.job.internal.sql.PostgresTime;
-import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.time.TimeSource;

@@ -57,7 +57,10 @@ class ConnectorTests {
                 },
                 List.of());
         PostgresConnector connector = new PostgresConnector(
-                "db", () -> List.of(new PostgresConnector.Host("db", silent, silent)), Duration.ofMillis(1), Map.of());
+                "db",
+                () -> List.of(new PostgresConnector.Host("db", silent, silent)),
+                Duration.ofMillis(300),
+                Map.of());
 
         try {
             assertThatThrownBy(connector::open).hasMessageContaining("no response to the login");

@@ -1,6 +1,5 @@
 package dev.inlay.component;
 
-import dev.inlay.component.internal.SharesResources;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -156,7 +155,7 @@ final class ComponentValidator {
             return false;
         }
         try {
-            tryToCreate(withoutSecrets);
+            withoutSecrets.create(provisionalContext.apply(withoutSecrets));
             return true;
         } catch (RuntimeException e) {
             LOG.debug("component {} cannot do without its secrets", withoutSecrets.displayName(), e);
@@ -177,17 +176,9 @@ final class ComponentValidator {
                         .toList();
     }
 
-    /** Other components are not closed, because an application's factory may return the same instance each time. */
-    private void tryToCreate(ComponentDefinition definition) {
-        Component component = definition.create(provisionalContext.apply(definition));
-        if (component instanceof SharesResources) {
-            component.close().onErrorComplete().subscribe();
-        }
-    }
-
     private void checkAsWhole(ComponentDefinition definition) {
         try {
-            tryToCreate(definition);
+            definition.create(provisionalContext.apply(definition));
         } catch (InvalidComponentException e) {
             ComponentManifest manifest = definition.manifest();
             faults.add(new Fault(manifest.source(), "", "component " + manifest.displayName() + ": " + e.getMessage()));

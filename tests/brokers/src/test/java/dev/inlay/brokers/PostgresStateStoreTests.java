@@ -424,6 +424,17 @@ class PostgresStateStoreTests {
     }
 
     @Test
+    void the_row_of_an_expected_absence_does_not_wait_for_the_hourly_cleanup() {
+        StateStore store = open("v2", Map.of());
+        sql.execute("insert into dapr_metadata values ('last-cleanup-state-v2-', now()::text)");
+
+        Calls.await(store.transact(List.of(set("data", "1")), List.of(new ExpectedValue("fence", null))));
+
+        await().atMost(Calls.TIMEOUT)
+                .until(() -> column("select key from state").equals(List.of("data")));
+    }
+
+    @Test
     void an_expected_absence_sees_a_row_that_is_being_inserted() throws SQLException {
         StateStore store = open("v2", Map.of());
         CompletableFuture<Void> late;

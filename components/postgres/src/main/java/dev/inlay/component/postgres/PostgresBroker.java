@@ -1,7 +1,6 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.component.internal.SharesResources;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
 import dev.inlay.internal.delivery.Jitter;
@@ -35,7 +34,7 @@ import reactor.util.retry.Retry;
  * notifications, which all subscriptions get on one connection; as a notification can be lost with its connection, members also look
  * from time to time.
  */
-final class PostgresBroker implements MessageBroker, OwnDeadLetters, SharesResources {
+final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresBroker.class);
 

@@ -3,7 +3,6 @@ package dev.inlay.component.postgres;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
 import dev.inlay.cluster.internal.MemberStore.Renewal;
-import dev.inlay.component.internal.SharesResources;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
@@ -28,7 +27,7 @@ import reactor.core.publisher.Mono;
  * The members of a cluster as rows. Each operation is one statement. One that changes the list locks its members first and the row of the
  * version last, so changes commit in the order of their versions and cannot deadlock.
  */
-final class PostgresClusterStore implements ClusterStore, SharesResources {
+final class PostgresClusterStore implements ClusterStore {
 
     /** Follows a query {@code changed}. */
     private static final String NEXT_VERSION = """

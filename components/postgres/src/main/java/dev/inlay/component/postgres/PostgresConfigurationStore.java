@@ -1,7 +1,6 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.internal.SharesResources;
 import dev.inlay.configuration.ConfigurationItem;
 import dev.inlay.configuration.ConfigurationStore;
 import dev.inlay.configuration.internal.Items;
@@ -21,7 +20,7 @@ import reactor.core.publisher.Mono;
  * several rows: that with the greatest version counts, and a version that is no whole number counts as -1. Where Dapr takes any
  * of several rows, this store compares the texts, so that each read has the same result.
  */
-final class PostgresConfigurationStore implements ConfigurationStore, SharesResources {
+final class PostgresConfigurationStore implements ConfigurationStore {
 
     private static final String SELECT = """
             select distinct on (key) key::text, coalesce(value::text, ''), coalesce(version::text, ''),
@@ -48,6 +47,7 @@ final class PostgresConfigurationStore implements ConfigurationStore, SharesReso
 
     @Override
     public Mono<Void> init() {
+        server.start();
         return get(Set.of(""), Map.of()).then().onErrorMap(DatabaseException.class, this::explain);
     }
 

@@ -1,6 +1,5 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.component.internal.SharesResources;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
 import dev.inlay.internal.sql.SqlFormat;
@@ -22,7 +21,7 @@ import reactor.core.publisher.Mono;
  * least the server's time in microseconds, so the order also holds when the row is deleted, or lost in a failover. Statements use
  * {@code clock_timestamp()}, because {@code now()} would be the time before they have waited for the row.
  */
-final class PostgresLockStore implements LockStore, SharesResources {
+final class PostgresLockStore implements LockStore {
 
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 

@@ -1,7 +1,6 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.component.ComponentContext;
-import dev.inlay.component.internal.SharesResources;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -30,7 +29,7 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /** Stores state in PostgreSQL, in the same tables as Dapr. */
-final class PostgresStateStore extends StateOperations implements JoinableStore, IndexedStore, SharesResources {
+final class PostgresStateStore extends StateOperations implements JoinableStore, IndexedStore {
 
     /** Every statement finds its rows by their keys, whatever the statistics of a new table say, so one plan serves all executions. */
     private static final Map<String, String> SETTINGS = Map.of(
@@ -46,6 +45,8 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
      */
     private record Access(
             LockWaits locks, ReadBatcher reads, WriteBatcher writes, StateWriter writer, TableIdentity identity) {}
+
+    private static final Duration PLACEHOLDER_INTERVAL = Duration.ofMinutes(1);
 
     private final ComponentContext context;
     private final Server server;
@@ -142,7 +143,21 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
         ExpiryCleanup work = new ExpiryCleanup(
                 recent -> access.locks().update(statements.claimCleanup, recent),
                 page.map(rows -> rows >= StateStatements.PAGE_ROWS));
-        cleanup.update(work.schedule(context.name(), cleanupInterval, context.time()));
+        cleanup.update(Disposables.composite(
+                work.schedule(context.name(), cleanupInterval, context.time()), schedulePlaceholderCleanup()));
+    }
+
+    /** Each new workflow leaves one, so those of an hour can be most of the table. The table of v1 has no index to find them by. */
+    private Disposable schedulePlaceholderCleanup() {
+        if (table.layout() == StateLayout.V1 || cleanupInterval.compareTo(PLACEHOLDER_INTERVAL) <= 0) {
+            return Disposables.disposed();
+        }
+        Mono<Long> page = access.locks().update(statements.deletePlaceholders);
+        return ExpiryCleanup.repeat(
+                PLACEHOLDER_INTERVAL,
+                page.expand(rows -> rows < StateStatements.PAGE_ROWS ? Mono.empty() : page)
+                        .then(),
+                context.time().uncontrolled());
     }
 
     @Override

@@ -87,6 +87,11 @@ final class Server {
         return share.connector().address();
     }
 
+    /** From now on, the component keeps the connections of the shared pool open. {@link #migrate} does this, too. */
+    void start() {
+        share.isStarted().set(true);
+    }
+
     /** Fails unless the server accepts writes. */
     Mono<Void> ping() {
         return unchanged.read(PostgresProbes::checkWritable).then();
@@ -109,6 +114,7 @@ final class Server {
      * @param tables those that the user must be granted
      */
     Mono<Void> migrate(SqlFormat format, List<String> locks, String tables) {
+        start();
         Database database = database(Map.of());
         Mono<Void> migration = database.run(0, session -> {
             new BlockingMigrator(session.connection(), dialect(format, locks), format).migrate();

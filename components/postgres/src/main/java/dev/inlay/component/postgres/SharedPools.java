@@ -3,10 +3,11 @@ package dev.inlay.component.postgres;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.sql.ConnectionPool;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
@@ -31,20 +32,28 @@ final class SharedPools {
      * One component's use of a pool.
      *
      * @param isOneWaiting whether a connection of the pool waits for a lock; see {@link LockWaits}
+     * @param isStarted set by a component that is initialized. One that is created for validation is neither initialized nor closed
      * @param release ends it; idempotent
      */
-    record Share(PostgresConnector connector, ConnectionPool pool, AtomicBoolean isOneWaiting, Mono<Void> release) {
+    record Share(
+            PostgresConnector connector,
+            ConnectionPool pool,
+            AtomicBoolean isOneWaiting,
+            AtomicBoolean isStarted,
+            Mono<Void> release) {
 
         /** Of a pool that nobody else uses. */
         static Share exclusive(PostgresConnector connector, ConnectionPool pool) {
-            return new Share(connector, pool, new AtomicBoolean(), pool.close());
+            return new Share(connector, pool, new AtomicBoolean(), new AtomicBoolean(), pool.close());
         }
     }
 
     private static final class Shared {
 
         final Share whole;
-        int users;
+
+        /** The {@link Share#isStarted} of each user. */
+        final List<AtomicBoolean> users = new ArrayList<>();
 
         Shared(Share whole) {
             this.whole = whole;
@@ -56,29 +65,33 @@ final class SharedPools {
     static Share acquire(AppIdentity runtime, Key key, Supplier<Share> create) {
         // Not under the lock: it may read files, or fail. An unused pool has neither threads nor connections.
         Share fresh = create.get();
+        AtomicBoolean user = fresh.isStarted();
         Shared shared;
         synchronized (BY_RUNTIME) {
             shared = BY_RUNTIME
                     .computeIfAbsent(runtime, first -> new HashMap<>())
                     .computeIfAbsent(key, first -> new Shared(fresh));
-            shared.users++;
+            shared.users.add(user);
         }
-        Mono<Void> release = Mono.defer(() -> leave(runtime, key, shared) ? shared.whole.release() : Mono.empty());
-        return new Share(shared.whole.connector(), shared.whole.pool(), shared.whole.isOneWaiting(), release.cache());
+        Mono<Void> release = Mono.defer(() -> leave(runtime, key, shared, user));
+        return new Share(
+                shared.whole.connector(), shared.whole.pool(), shared.whole.isOneWaiting(), user, release.cache());
     }
 
-    /** Whether that was the last user. */
-    private static boolean leave(AppIdentity runtime, Key key, Shared shared) {
+    /** A pool whose remaining users have not started loses its connections, but stays usable: one of them may be about to start. */
+    private static Mono<Void> leave(AppIdentity runtime, Key key, Shared shared, AtomicBoolean user) {
         synchronized (BY_RUNTIME) {
-            if (--shared.users > 0) {
-                return false;
+            shared.users.remove(user);
+            if (shared.users.stream().anyMatch(AtomicBoolean::get)) {
+                return Mono.empty();
             }
-            Map<Key, Shared> pools = Objects.requireNonNull(BY_RUNTIME.get(runtime));
-            pools.remove(key);
-            if (pools.isEmpty()) {
+            Map<Key, Shared> pools = BY_RUNTIME.get(runtime);
+            if (pools != null && pools.remove(key, shared) && pools.isEmpty()) {
                 BY_RUNTIME.remove(runtime);
             }
-            return true;
+            return shared.users.isEmpty()
+                    ? shared.whole.release()
+                    : shared.whole.pool().evictAll();
         }
     }
 }

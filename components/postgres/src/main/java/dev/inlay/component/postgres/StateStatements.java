@@ -56,6 +56,9 @@ final class StateStatements {
     /** Deletes a page of expired rows. */
     final String deleteExpired;
 
+    /** The same for the rows that never had a value; see {@link #change}. */
+    final String deletePlaceholders;
+
     StateStatements(StateTable table) {
         StateLayout layout = table.layout();
         String from = " from " + table.name() + " t where ";
@@ -88,8 +91,14 @@ final class StateStatements {
         claimCleanup = "insert into " + table.metadataName() + " as m (key, value) values ('" + table.cleanupKey()
                 + "', now()::text) on conflict (key) do update set value = excluded.value"
                 + " where m.value::timestamptz < now() - $1 * interval '1 millisecond'";
-        deleteExpired = "delete from " + table.name() + " where key = any(array(select t.key" + from + "t."
-                + layout.expiry + " < now() limit " + PAGE_ROWS + " for update skip locked))";
+        deleteExpired = deletePage(table, "< now()");
+        deletePlaceholders = deletePage(table, "= 'epoch'");
+    }
+
+    private static String deletePage(StateTable table, String expiry) {
+        return "delete from " + table.name() + " where key = any(array(select t.key from " + table.name()
+                + " t where t." + table.layout().expiry + " " + expiry + " limit " + PAGE_ROWS
+                + " for update skip locked))";
     }
 
     /**

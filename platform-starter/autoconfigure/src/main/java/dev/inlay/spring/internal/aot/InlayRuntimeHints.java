@@ -22,6 +22,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
     private static final List<String> RESOURCES = List.of(
             "META-INF/inlay/*",
             "META-INF/services/dev.inlay.*",
+            "db/inlay/postgresql/*.sql",
             "dev/inlay/component/*.txt",
             "dev/inlay/component/postgres/*.sql",
             "dev/inlay/component/redis/*.lua");

@@ -2,7 +2,7 @@ package dev.inlay;
 
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
-import dev.inlay.cluster.internal.Guest;
+import dev.inlay.cluster.internal.NonMember;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.peer.PeerCredentials;
 import dev.inlay.peer.PeerTransport;
@@ -14,10 +14,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** An instance that runs alone in the database of a cluster, but is a {@link Guest} while its application still has members there. */
+/** An instance that runs alone in the database of a cluster, where its application may still have members; see {@link NonMember}. */
 final class FormerMemberTopology implements Topology {
 
-    private final Guest guest;
+    private final NonMember nonMember;
     private final StandaloneTopology alone;
     private final Placement placement;
     private final JobScheduler scheduler;
@@ -28,16 +28,16 @@ final class FormerMemberTopology implements Topology {
             ComponentRegistry registry,
             String trustDomain,
             ServiceConnector connector) {
-        this.guest = new Guest(
+        this.nonMember = new NonMember(
                 settings,
                 builder.options.app(),
                 trustDomain,
                 ClusterTopology.store(settings, registry),
                 builder.options.gracePeriod(),
                 builder.time);
-        this.alone = new StandaloneTopology(builder, registry, connector, guest.asSource());
-        this.placement = guest.placement(alone.placement());
-        this.scheduler = guest.scheduler(alone.scheduler());
+        this.alone = new StandaloneTopology(builder, registry, connector, nonMember.asSource());
+        this.placement = nonMember.placement(alone.placement());
+        this.scheduler = nonMember.scheduler(alone.scheduler());
     }
 
     @Override
@@ -57,29 +57,29 @@ final class FormerMemberTopology implements Topology {
 
     @Override
     public PeerTransport actorTransport(PeerTransport common, Function<PeerCredentials, PeerTransport> factory) {
-        PeerTransport transport = factory.apply(guest.cluster().credentials());
-        guest.cluster().use(transport);
+        PeerTransport transport = factory.apply(nonMember.cluster().credentials());
+        nonMember.cluster().use(transport);
         return transport;
     }
 
     @Override
     public TimeSource sharedTime(TimeSource local) {
-        return guest.time();
+        return nonMember.time();
     }
 
     @Override
     public Mono<Void> join() {
-        return guest.decide();
+        return nonMember.decide();
     }
 
     @Override
     public Mono<Void> leave() {
-        return guest.leave();
+        return nonMember.leave();
     }
 
     @Override
     public @Nullable ClusterStatus clusterStatus() {
-        return guest.isVisiting() ? guest.cluster().status() : null;
+        return nonMember.isAttached() ? nonMember.cluster().status() : null;
     }
 
     @Override

@@ -32,7 +32,7 @@ final class PeerProbes {
 
     private final Function<PeerAddress, Mono<Void>> connect;
     private final Runnable changed;
-    private final Duration patience;
+    private final Duration reportDelay;
     private final TimeSource time;
 
     // Guarded by this.
@@ -55,7 +55,7 @@ final class PeerProbes {
         this.connect = connect;
         this.changed = changed;
         // A member that has crashed is evicted before it is reported.
-        this.patience = lease.plusSeconds(2);
+        this.reportDelay = lease.plusSeconds(2);
         this.time = time;
     }
 
@@ -105,7 +105,7 @@ final class PeerProbes {
         }
         if (peer.reason == null
                 && peer.failures >= MIN_FAILURES
-                && time.since(peer.failingSince).compareTo(patience) >= 0) {
+                && time.since(peer.failingSince).compareTo(reportDelay) >= 0) {
             peer.reason = ErrorMessages.of(error);
             changed.run();
         }

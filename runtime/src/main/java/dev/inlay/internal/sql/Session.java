@@ -34,8 +34,12 @@ public final class Session implements AutoCloseable {
     private final Map<String, Markers> numbered = new HashMap<>();
     private SessionSetup setup = SessionSetup.NONE;
     private boolean batchesInserts = true;
+    private Origin origin = new Origin("", "");
     private @Nullable String process;
     private @Nullable Runnable beforeClose;
+
+    /** With which URL, without its parameters, and as which user a session has logged in. Each is empty if it is not known. */
+    public record Origin(String url, String user) {}
 
     private record Prepared(PreparedStatement statement, Markers markers) {}
 
@@ -85,6 +89,14 @@ public final class Session implements AutoCloseable {
     /** Records that the session has these settings, so that the pool prefers it for work that needs them. */
     public void markAs(SessionSetup applied) {
         this.setup = applied;
+    }
+
+    public Origin origin() {
+        return origin;
+    }
+
+    public void recordOrigin(Origin login) {
+        this.origin = login;
     }
 
     /** Records which process of the server works for this session; see {@link PostgresProcessLimit}. */

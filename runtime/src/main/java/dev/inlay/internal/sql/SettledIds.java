@@ -41,7 +41,7 @@ public final class SettledIds {
      * @param query returns the column {@code found} of the only row of a statement
      * @param server the value of {@link VacuumWatch#SERVER}
      */
-    public SettledIds(Function<String, Mono<String>> query, String table, String server) {
+    SettledIds(Function<String, Mono<String>> query, String table, String server) {
         String name = table.replace("'", "''");
         this.query = query;
         this.server = server;
@@ -59,7 +59,7 @@ public final class SettledIds {
     }
 
     /** Later statements see all rows up to the result. Empty if that cannot be told, and then earlier results are void, too. */
-    public Mono<Long> advance() {
+    Mono<Long> advance() {
         return fields(lastId)
                 .map(fields -> Long.parseLong(fields.get(0)))
                 // Otherwise the sequence was restarted.

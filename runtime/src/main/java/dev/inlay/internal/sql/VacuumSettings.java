@@ -1,13 +1,20 @@
 package dev.inlay.internal.sql;
 
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 
 /**
  * The storage parameters of a table of PostgreSQL whose rows change all the time. By default, autovacuum waits until a fifth of a backlog
  * is dead, and may then leave the indexes as they are. The parameters are no part of a format: every release works with and without them.
  */
 public final class VacuumSettings {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VacuumSettings.class);
 
     /** The lock conflicts with vacuum and DDL, but with no read or write. */
     private static final String STATEMENT = """
@@ -41,5 +48,13 @@ public final class VacuumSettings {
                 Stream.of(tables)
                         .map(table -> "to_regclass('" + table.replace("'", "''") + "')")
                         .collect(Collectors.joining(", ")));
+    }
+
+    /** Executes the {@link #statement}. Never fails, because the tables also work without the parameters. */
+    public static Mono<Void> apply(Function<String, Mono<?>> execute, String... tables) {
+        return execute.apply(statement(tables))
+                .doOnError(error -> LOG.debug("The tables {} keep their vacuum settings", List.of(tables), error))
+                .onErrorComplete()
+                .then();
     }
 }

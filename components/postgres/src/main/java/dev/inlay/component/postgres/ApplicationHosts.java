@@ -3,6 +3,7 @@ package dev.inlay.component.postgres;
 import dev.inlay.component.postgres.PostgresConnector.Host;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.ConnectionSource.Login;
+import dev.inlay.internal.sql.JdbcUrl;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -13,7 +14,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Connects with the driver, URL and properties of the application, except for those that would change what the components' SQL does. */
 record ApplicationHosts(ConnectionSource source, Duration connectTimeout, boolean isCaching)
@@ -63,14 +63,7 @@ record ApplicationHosts(ConnectionSource source, Duration connectTimeout, boolea
 
     /** The parameters of a URL take precedence over the properties. */
     private static String without(Set<String> parameters, String url) {
-        int query = url.indexOf('?') + 1;
         // Testcontainers starts a container for each distinct URL.
-        if (query == 0 || url.startsWith("jdbc:tc:")) {
-            return url;
-        }
-        String rest = Arrays.stream(url.substring(query).split("&", -1))
-                .filter(each -> !parameters.contains(each.split("=", 2)[0]))
-                .collect(Collectors.joining("&"));
-        return url.substring(0, rest.isEmpty() ? query - 1 : query) + rest;
+        return url.startsWith("jdbc:tc:") ? url : new JdbcUrl(url).without(parameters);
     }
 }

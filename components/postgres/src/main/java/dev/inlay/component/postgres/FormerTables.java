@@ -61,9 +61,10 @@ final class FormerTables implements TableLocation {
     }
 
     @Override
-    public Map<String, String> settings(Session session, Baseline baseline) throws SQLException {
+    public Map<String, String> settings(Session session, InitialSettings initialSettings) throws SQLException {
         if (settings.get() == null) {
-            Map<String, String> found = Objects.requireNonNull(session.transaction(open -> locate(open, baseline)));
+            Map<String, String> found =
+                    Objects.requireNonNull(session.transaction(open -> locate(open, initialSettings)));
             if (settings.compareAndSet(null, found) && found.containsKey("search_path")) {
                 LOG.warn(
                         "The component {} keeps using its tables in the search path {}, where an earlier release has put them, although the application works in another schema."
@@ -76,12 +77,13 @@ final class FormerTables implements TableLocation {
         return Objects.requireNonNull(settings.get());
     }
 
-    private Map<String, String> locate(Session session, Baseline baseline) throws SQLException {
+    private Map<String, String> locate(Session session, InitialSettings initialSettings) throws SQLException {
         // Another component may have used the session last.
         session.execute("set local role to default; set local search_path to default");
-        List<String> formerPaths = configuredPath == null ? baseline.defaultPaths(session) : List.of(configuredPath);
+        List<String> formerPaths =
+                configuredPath == null ? initialSettings.defaultPaths(session) : List.of(configuredPath);
         String formerRole = text(session, "current_setting('role')");
-        session.execute(ServerSettings.statement(baseline.settings(), true));
+        session.execute(ServerSettings.statement(initialSettings.settings(), true));
         String role = text(session, "current_user");
         String ownPath = text(
                 session, "coalesce(string_agg(quote_ident(name), ','), '') from unnest(current_schemas(false)) name");

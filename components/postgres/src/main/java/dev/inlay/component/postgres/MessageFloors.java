@@ -1,14 +1,13 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.FloorSurvey;
 import dev.inlay.internal.sql.SettledIds;
 import dev.inlay.internal.sql.VacuumWatch;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -17,8 +16,6 @@ import reactor.core.publisher.Mono;
  * below a floor; see {@link SettledIds}. Surveys must not overlap; the floors can be read on any thread.
  */
 final class MessageFloors {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MessageFloors.class);
 
     /** Up to so many ids, reading all messages is cheaper than a walk through the dead entries of all lanes. */
     private static final long SHORT_BACKLOG = 5000;
@@ -51,14 +48,15 @@ final class MessageFloors {
 
     private final Database database;
     private final String table;
-    private final VacuumWatch vacuum = new VacuumWatch(this::text);
+    private final FloorSurvey survey;
     private final Map<Integer, Floor> floors = new ConcurrentHashMap<>();
-    private @Nullable SettledIds ids;
+
     private long surveys;
 
     MessageFloors(Database database, String table) {
         this.database = database;
         this.table = table;
+        this.survey = new FloorSurvey(this::text, table, floors::clear);
     }
 
     /** Null unless vacuum is held back. */
@@ -70,20 +68,14 @@ final class MessageFloors {
     Mono<Void> survey(Set<Integer> groups) {
         surveys++;
         floors.keySet().retainAll(groups);
-        return (groups.isEmpty() ? Mono.<String>empty() : vacuum.check())
-                .map(this::idsOf)
-                .flatMap(current -> current.advance().delayUntil(settled -> Flux.fromIterable(groups)
-                        .concatMap(group -> survey(group, current, settled))))
-                .doOnError(error -> LOG.debug("The first messages in {} cannot be found", table, error))
-                .onErrorComplete()
-                .switchIfEmpty(Mono.fromRunnable(() -> {
-                    ids = null;
-                    floors.clear();
-                }))
-                .then();
+        return groups.isEmpty()
+                ? Mono.fromRunnable(survey::reset)
+                : survey.run((ids, settled) -> Flux.fromIterable(groups)
+                        .concatMap(group -> raise(group, ids, settled))
+                        .count());
     }
 
-    private Mono<Floor> survey(int group, SettledIds current, long settled) {
+    private Mono<Floor> raise(int group, SettledIds current, long settled) {
         Floor from = floors.getOrDefault(group, new Floor(current.server(), 0, 0, 0, false));
         return database.queryFirst(
                         SURVEY.formatted(table, VacuumWatch.SERVER),
@@ -104,14 +96,6 @@ final class MessageFloors {
                         surveys % SURVEYS_PER_SWEEP == 0 ? 0L : from.due(),
                         settled)
                 .doOnNext(floor -> floors.put(group, floor));
-    }
-
-    private SettledIds idsOf(String server) {
-        if (ids == null || !ids.server().equals(server)) {
-            floors.clear();
-            ids = new SettledIds(this::text, table, server);
-        }
-        return ids;
     }
 
     private Mono<String> text(String statement) {

@@ -107,20 +107,13 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     @Override
     public Mono<Void> init() {
         return server.migrate(schema.format(), List.of(), schema.tables())
-                .then(applyVacuumSettings())
+                .then(VacuumSettings.apply(server.database(Map.of())::update, schema.messages()))
                 .then(Mono.fromRunnable(() -> background.update(Disposables.composite(
                         Sessions.keepOpen(listen(), FIRST_RECONNECT, MAX_RECONNECT, timing.time())
                                 .subscribe(),
                         every(timing.lease().dividedBy(3), Mono.fromRunnable(this::renewAndFetch)),
                         every(VacuumWatch.INTERVAL, Mono.defer(this::survey)),
                         ExpiryCleanup.repeat(EXPIRY_INTERVAL, table.expire(), timing.time())))));
-    }
-
-    private Mono<Long> applyVacuumSettings() {
-        return server.database(Map.of())
-                .update(VacuumSettings.statement(schema.messages()))
-                .doOnError(error -> LOG.debug("The table {} keeps its vacuum settings", schema.messages(), error))
-                .onErrorComplete();
     }
 
     private Mono<Void> survey() {

@@ -16,16 +16,16 @@ public final class PostgresBrokerFactory implements ComponentFactory {
 
     private static final int CONCURRENCY = 10;
 
-    private final Servers servers;
+    private final ServerResolver servers;
 
     /** Creates components whose metadata names their server. */
     public PostgresBrokerFactory() {
-        this.servers = Servers.OF_METADATA;
+        this.servers = ServerResolver.OF_METADATA;
     }
 
     /** The starter calls this by reflection. */
     PostgresBrokerFactory(Supplier<ApplicationDatabase> application) {
-        this.servers = new Servers(application);
+        this.servers = new ServerResolver(application);
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class PostgresBrokerFactory implements ComponentFactory {
     @Override
     public List<MetadataField> fields() {
         return Stream.concat(
-                        Servers.fields().stream(),
+                        ServerResolver.fields().stream(),
                         Stream.of(
                                 TablePrefix.FIELD,
                                 MetadataField.string("consumerID"),

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 @InternalApi
 public final class PostgresClusterStoreFactory implements ComponentFactory {
 
-    private final Servers servers;
+    private final ServerResolver servers;
 
     /** Creates components whose metadata names their server. */
     public PostgresClusterStoreFactory() {
-        this.servers = Servers.OF_METADATA;
+        this.servers = ServerResolver.OF_METADATA;
     }
 
     /** The starter calls this by reflection. */
     PostgresClusterStoreFactory(Supplier<ApplicationDatabase> application) {
-        this.servers = new Servers(application);
+        this.servers = new ServerResolver(application);
     }
 
     @Override
@@ -33,7 +33,7 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
 
     @Override
     public List<MetadataField> fields() {
-        return Stream.concat(Servers.fields().stream(), Stream.of(TablePrefix.FIELD))
+        return Stream.concat(ServerResolver.fields().stream(), Stream.of(TablePrefix.FIELD))
                 .toList();
     }
 

@@ -16,16 +16,16 @@ public final class PostgresConfigurationStoreFactory implements ComponentFactory
     /** PostgreSQL would cut longer names. */
     private static final String NAME = "[a-z0-9_/]{1,63}";
 
-    private final Servers servers;
+    private final ServerResolver servers;
 
     /** Creates components whose metadata names their server. */
     public PostgresConfigurationStoreFactory() {
-        this.servers = Servers.OF_METADATA;
+        this.servers = ServerResolver.OF_METADATA;
     }
 
     /** The starter calls this by reflection. */
     PostgresConfigurationStoreFactory(Supplier<ApplicationDatabase> application) {
-        this.servers = new Servers(application);
+        this.servers = new ServerResolver(application);
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class PostgresConfigurationStoreFactory implements ComponentFactory
     @Override
     public List<MetadataField> fields() {
         return Stream.concat(
-                        Servers.fields().stream()
+                        ServerResolver.fields().stream()
                                 .map(field -> field.name().equals("connectionMaxIdleTime")
                                         ? field.withAliases("connMaxIdleTime")
                                         : field),

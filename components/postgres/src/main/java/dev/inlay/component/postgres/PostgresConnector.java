@@ -50,7 +50,7 @@ final class PostgresConnector implements Connector {
 
     private volatile boolean isPooled;
 
-    private volatile Baseline baseline = Baseline.NONE;
+    private volatile InitialSettings initialSettings = InitialSettings.NONE;
 
     /** The servers with the settings of this moment. May block. */
     interface Hosts {
@@ -90,8 +90,8 @@ final class PostgresConnector implements Connector {
     }
 
     /** That of the latest connection. */
-    Baseline baseline() {
-        return baseline;
+    InitialSettings initialSettings() {
+        return initialSettings;
     }
 
     /** Whether a new connection would log in as another user, as with the short-lived users of Vault. Blocks. */
@@ -194,7 +194,8 @@ final class PostgresConnector implements Connector {
         isPooled = true;
         return Objects.requireNonNull(open(host.pooled(), session -> {
             PostgresProbes.checkWritable(session);
-            baseline = Baseline.behindPooler(session, host.pooled().initSql());
+            initialSettings =
+                    InitialSettings.behindPooler(session, host.pooled().initSql());
             return session;
         }));
     }
@@ -208,7 +209,7 @@ final class PostgresConnector implements Connector {
                 }
                 PostgresProbes.checkWritable(session);
 
-                baseline = Baseline.initialize(session, login.initSql());
+                initialSettings = InitialSettings.initialize(session, login.initSql());
                 session.execute(ServerSettings.statement(sessionSettings, false));
                 PostgresProcessLimit.identify(session);
                 return session;

@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 /** Creates {@code lock.postgresql}: locks in a table. Dapr has no such type. */
 public final class PostgresLockStoreFactory implements ComponentFactory {
 
-    private final Servers servers;
+    private final ServerResolver servers;
 
     /** Creates components whose metadata names their server. */
     public PostgresLockStoreFactory() {
-        this.servers = Servers.OF_METADATA;
+        this.servers = ServerResolver.OF_METADATA;
     }
 
     /** The starter calls this by reflection. */
     PostgresLockStoreFactory(Supplier<ApplicationDatabase> application) {
-        this.servers = new Servers(application);
+        this.servers = new ServerResolver(application);
     }
 
     @Override
@@ -31,7 +31,7 @@ public final class PostgresLockStoreFactory implements ComponentFactory {
 
     @Override
     public List<MetadataField> fields() {
-        return Stream.concat(Servers.fields().stream(), Stream.of(TablePrefix.FIELD))
+        return Stream.concat(ServerResolver.fields().stream(), Stream.of(TablePrefix.FIELD))
                 .toList();
     }
 

@@ -22,16 +22,16 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresStateStoreFactory.class);
 
-    private final Servers servers;
+    private final ServerResolver servers;
 
     /** Creates components whose metadata names their server. */
     public PostgresStateStoreFactory() {
-        this.servers = Servers.OF_METADATA;
+        this.servers = ServerResolver.OF_METADATA;
     }
 
     /** The starter calls this by reflection. */
     PostgresStateStoreFactory(Supplier<ApplicationDatabase> application) {
-        this.servers = new Servers(application);
+        this.servers = new ServerResolver(application);
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class PostgresStateStoreFactory implements ComponentFactory {
     @Override
     public List<MetadataField> fields() {
         return Stream.concat(
-                        Servers.fields().stream(),
+                        ServerResolver.fields().stream(),
                         Stream.of(
                                 MetadataField.string("tableName"),
                                 MetadataField.string("tablePrefix"),

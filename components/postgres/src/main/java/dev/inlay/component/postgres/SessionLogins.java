@@ -7,19 +7,14 @@ import dev.inlay.internal.sql.Session;
 import dev.inlay.time.TimeSource;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers with which URL and user each session has logged in, because the application can change both while it runs. Thread-safe. */
+/** Finds the sessions whose URL or user the application has changed since their login. Thread-safe. */
 final class SessionLogins {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    private final Map<Session, String> urls = Collections.synchronizedMap(new WeakHashMap<>());
-    private final Map<Session, String> users = Collections.synchronizedMap(new WeakHashMap<>());
     private final Supplier<String> currentUrl;
     private final RateLimit checks;
     private volatile String latestUrl = "";
@@ -49,20 +44,19 @@ final class SessionLogins {
     }
 
     void add(Session session, String url, Login login) {
-        urls.put(session, url);
-        users.put(session, userOf(login));
+        session.recordOrigin(new Session.Origin(url, userOf(login)));
     }
 
     /** Fails if the session may lead to a database that the application has left. */
     void checkUrl(Session session) throws OutdatedException {
         String url = checks.tryAcquire() ? readUrl() : latestUrl;
-        if (!url.isEmpty() && !url.equals(urls.get(session))) {
+        if (!url.isEmpty() && !url.equals(session.origin().url())) {
             throw new OutdatedException(null);
         }
     }
 
     boolean hasUserOf(Session session, Login login) {
-        return userOf(login).equals(users.get(session));
+        return userOf(login).equals(session.origin().user());
     }
 
     private static String userOf(Login login) {

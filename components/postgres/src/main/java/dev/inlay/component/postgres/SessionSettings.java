@@ -60,8 +60,9 @@ final class SessionSettings implements SessionSetup {
         Map<String, String> former = session.setup() instanceof SessionSettings other ? other.own(session) : Map.of();
         if (!former.equals(wanted)) {
             StringBuilder change = new StringBuilder();
-            former.keySet().forEach(name -> change.append(connector.baseline().reset(name))
-                    .append("; "));
+            former.keySet()
+                    .forEach(name -> change.append(connector.initialSettings().reset(name))
+                            .append("; "));
             session.execute(change + ServerSettings.statement(wanted, false));
         }
         session.markAs(this);
@@ -70,7 +71,7 @@ final class SessionSettings implements SessionSetup {
 
     private <T> @Nullable T runBehindPooler(Session session, Work<T> work) throws SQLException {
         Map<String, String> all = new LinkedHashMap<>(ofUser);
-        all.putAll(connector.baseline().settings());
+        all.putAll(connector.initialSettings().settings());
         all.putAll(own(session));
         return session.transaction(open -> {
             try (Statement statement = open.connection().createStatement()) {
@@ -89,7 +90,7 @@ final class SessionSettings implements SessionSetup {
     private Map<String, String> own(Session session) throws SQLException {
         Map<String, String> known = own;
         if (known == null) {
-            known = new HashMap<>(location.settings(session, connector.baseline()));
+            known = new HashMap<>(location.settings(session, connector.initialSettings()));
             known.putAll(ofStatements);
             own = known;
         }

@@ -8,12 +8,12 @@ import java.util.Map;
 interface TableLocation {
 
     /** Where a new session finds or creates them. */
-    TableLocation OF_SESSION = (session, baseline) -> Map.of();
+    TableLocation OF_SESSION = (session, initialSettings) -> Map.of();
 
     /** The same for the properties of an application. Its tables must still be found when it connects with its {@code DataSource} later. */
     TableLocation OF_PROPERTIES = new TableLocation() {
         @Override
-        public Map<String, String> settings(Session session, Baseline baseline) {
+        public Map<String, String> settings(Session session, InitialSettings initialSettings) {
             return Map.of();
         }
 
@@ -29,5 +29,5 @@ interface TableLocation {
     }
 
     /** The settings with which a session reaches them; the same for each call. Blocks. */
-    Map<String, String> settings(Session session, Baseline baseline) throws SQLException;
+    Map<String, String> settings(Session session, InitialSettings initialSettings) throws SQLException;
 }

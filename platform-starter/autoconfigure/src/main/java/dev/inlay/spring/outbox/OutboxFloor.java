@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.internal.sql.FloorSurvey;
 import dev.inlay.internal.sql.SettledIds;
 import dev.inlay.internal.sql.VacuumWatch;
 import java.util.HashMap;
@@ -8,8 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
@@ -17,8 +16,6 @@ import reactor.core.publisher.Mono;
  * is ever committed below the floor; see {@link SettledIds}. Surveys must not overlap; the other methods are thread-safe.
  */
 final class OutboxFloor {
-
-    private static final Logger LOG = LoggerFactory.getLogger(OutboxFloor.class);
 
     private static final int MAX_REMAINING = 500;
 
@@ -44,14 +41,15 @@ final class OutboxFloor {
     private final SqlDatabase database;
     private final String table;
     private final String app;
-    private final VacuumWatch vacuum = new VacuumWatch(this::text);
-    private @Nullable SettledIds ids;
+    private final FloorSurvey survey;
+
     private volatile @Nullable Position position;
 
     OutboxFloor(SqlDatabase database, String table, String app) {
         this.database = database;
         this.table = table;
         this.app = app;
+        this.survey = new FloorSurvey(this::text, table, () -> position = null);
     }
 
     /** A condition that all events for a component meet, except dead letters. Adds its parameters to the values. */
@@ -92,21 +90,11 @@ final class OutboxFloor {
 
     /** To be called each second, only for PostgreSQL. Never fails. */
     Mono<Void> survey() {
-        return vacuum.check()
-                .map(this::idsOf)
-                .flatMap(current -> current.advance().flatMap(settled -> survey(current, settled)))
-                .doOnNext(found -> position = found)
-                .doOnError(error -> LOG.debug("The first events in {} cannot be found", table, error))
-                .onErrorComplete()
-                .switchIfEmpty(Mono.fromRunnable(() -> {
-                    ids = null;
-                    position = null;
-                }))
-                .then();
+        return survey.run((ids, settled) -> findPosition(ids, settled).doOnNext(found -> position = found));
     }
 
     /** The join tells an empty table, with one row of nulls, from another server, with no row. */
-    private Mono<Position> survey(SettledIds current, long settled) {
+    private Mono<Position> findPosition(SettledIds current, long settled) {
         Map<String, Object> values = new HashMap<>(Map.of("app", app));
         String rows = rows(Objects.requireNonNullElse(position, new Position(current.server(), 0, List.of())), values);
         return database.query(
@@ -127,14 +115,6 @@ final class OutboxFloor {
                                     .filter(entry -> entry.id() > 0 && entry.id() < floor)
                                     .toList());
                 });
-    }
-
-    private SettledIds idsOf(String server) {
-        if (ids == null || !ids.server().equals(server)) {
-            position = null;
-            ids = new SettledIds(this::text, table, server);
-        }
-        return ids;
     }
 
     private Mono<String> text(String statement) {

@@ -327,10 +327,7 @@ final class OutboxRelay {
 
     private Mono<Void> applyVacuumSettings() {
         hasVacuumSettings = true;
-        return database.update(VacuumSettings.statement(table.name(), lease.tableName()), Map.of())
-                .doOnError(error -> LOG.debug("The table {} keeps its vacuum settings", table.name(), error))
-                .onErrorComplete()
-                .then();
+        return VacuumSettings.apply(sql -> database.update(sql, Map.of()), table.name(), lease.tableName());
     }
 
     private Mono<Void> count() {

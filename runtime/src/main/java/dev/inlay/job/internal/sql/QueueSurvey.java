@@ -18,8 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
@@ -31,8 +29,6 @@ import reactor.core.publisher.Mono;
  * <p>Polls must not overlap. The other methods are thread-safe.
  */
 final class QueueSurvey {
-
-    private static final Logger LOG = LoggerFactory.getLogger(QueueSurvey.class);
 
     /** Both kinds of parked queues. Those of the scheduled jobs and of {@link StagedTasks} are between them. */
     private static final KeyRange UNCLAIMED = new KeyRange(
@@ -112,15 +108,13 @@ final class QueueSurvey {
         });
     }
 
-    private Mono<Long> applySettings() {
+    private Mono<Void> applySettings() {
         if (hasSettings) {
             return Mono.empty();
         }
         hasSettings = true;
-        return reads.updateAlone(
-                        new Update(VacuumSettings.statement(scope.jobs(), scope.replicas()), () -> new Object[0]))
-                .doOnError(error -> LOG.debug("The table {} keeps its vacuum settings", scope.jobs(), error))
-                .onErrorComplete();
+        return VacuumSettings.apply(
+                sql -> reads.updateAlone(new Update(sql, () -> new Object[0])), scope.jobs(), scope.replicas());
     }
 
     private List<String> survey(Session session) throws SQLException {

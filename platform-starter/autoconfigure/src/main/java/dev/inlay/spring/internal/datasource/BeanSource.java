@@ -3,11 +3,11 @@ package dev.inlay.spring.internal.datasource;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.ConnectionSource.Login;
+import dev.inlay.internal.sql.JdbcUrl;
 import dev.inlay.internal.sql.Session;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +55,9 @@ final class BeanSource implements ConnectionSource {
     BeanSource(String name, Supplier<@Nullable DataSource> dataSource) {
         this.name = name;
         this.dataSource = dataSource;
-        DataSource inner = Wrappers.innermost(current());
-        this.initial = Logins.of(inner);
-        this.url = initial == null ? Logins.urlOf(inner) : initial.url();
+        DataSource inner = DataSourceWrappers.innermost(current());
+        this.initial = LoginReader.of(inner);
+        this.url = initial == null ? LoginReader.urlOf(inner) : initial.url();
     }
 
     private DataSource current() {
@@ -89,20 +89,17 @@ final class BeanSource implements ConnectionSource {
     private static Map<String, String> identity(String url, Map<?, ?> properties) {
         Map<String, String> settings = new HashMap<>();
         properties.forEach((name, value) -> settings.put(String.valueOf(name), String.valueOf(value)));
-        String[] parts = url.split("[?&]", -1);
-        Arrays.stream(parts)
-                .skip(1)
-                .map(each -> each.split("=", 2))
-                .forEach(pair -> settings.put(pair[0], pair[pair.length - 1]));
+        JdbcUrl parsed = new JdbcUrl(url);
+        settings.putAll(parsed.parameters());
         settings.keySet().removeIf(name -> !OF_IDENTITY.matcher(name).matches());
-        settings.put("url", parts[0]);
+        settings.put("url", parsed.base());
         return settings;
     }
 
     @Override
     public String url() {
         try {
-            return Logins.urlOf(Wrappers.innermost(current())).split("\\?", 2)[0];
+            return new JdbcUrl(LoginReader.urlOf(DataSourceWrappers.innermost(current()))).base();
         } catch (RuntimeException whileItsScopeCloses) {
             return "";
         }
@@ -117,7 +114,7 @@ final class BeanSource implements ConnectionSource {
         return initial != null
                 && initial.initSql().isEmpty()
                 && !initial.properties().containsKey("currentSchema")
-                && !Wrappers.isDecorated(current());
+                && !DataSourceWrappers.isDecorated(current());
     }
 
     @Override
@@ -153,7 +150,7 @@ final class BeanSource implements ConnectionSource {
     public Login login() throws SQLException {
         try {
             DataSource bean = current();
-            Login login = Logins.of(Wrappers.innermost(bean));
+            Login login = LoginReader.of(DataSourceWrappers.innermost(bean));
             if (login == null) {
                 return new Login("", new Properties(), (noUrl, unused) -> openUnknown(bean), List.of());
             }
@@ -168,7 +165,7 @@ final class BeanSource implements ConnectionSource {
     /** Only once, so that no later login waits for the pool. */
     private void askDecorator(DataSource bean) throws SQLException {
         if (ofDecorator == null) {
-            boolean isDecorated = Wrappers.isDecorated(bean);
+            boolean isDecorated = DataSourceWrappers.isDecorated(bean);
             String statement = isDecorated ? searchPathOf(bean) : "";
             isSchemaKnown = !isDecorated || !statement.isEmpty();
             ofDecorator = statement;
@@ -205,7 +202,7 @@ final class BeanSource implements ConnectionSource {
             }
             if (!physical.isClosed()) {
                 throw unfit("is a pool whose settings Inlay cannot read, a "
-                        + Wrappers.innermost(bean).getClass().getName());
+                        + DataSourceWrappers.innermost(bean).getClass().getName());
             }
             isKnownAsUnpooled = true;
         }

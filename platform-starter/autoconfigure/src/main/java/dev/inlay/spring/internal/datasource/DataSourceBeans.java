@@ -27,10 +27,10 @@ public final class DataSourceBeans {
 
     /** What this package reads by reflection, for native images. */
     public static final List<String> INSPECTED_TYPES = List.of(
-            Wrappers.ROUTER,
-            Logins.HIKARI,
-            Logins.TOMCAT,
-            Logins.DBCP,
+            DataSourceWrappers.ROUTER,
+            LoginReader.HIKARI,
+            LoginReader.TOMCAT,
+            LoginReader.DBCP,
             BeanSource.PHYSICAL_CONNECTION,
             "com.zaxxer.hikari.HikariConfig",
             "com.zaxxer.hikari.HikariCredentialsProvider",
@@ -156,7 +156,9 @@ public final class DataSourceBeans {
 
     private List<Supplier<@Nullable DataSource>> targetsOf(String name) {
         DataSource bean = context.getBean(name, DataSource.class);
-        DataSource inner = Wrappers.innermost(bean);
-        return Wrappers.isA(inner, Wrappers.ROUTER) ? SpringDataSources.targets(inner) : List.of(() -> bean);
+        DataSource inner = DataSourceWrappers.innermost(bean);
+        return DataSourceWrappers.isA(inner, DataSourceWrappers.ROUTER)
+                ? SpringDataSources.targets(inner)
+                : List.of(() -> bean);
     }
 }

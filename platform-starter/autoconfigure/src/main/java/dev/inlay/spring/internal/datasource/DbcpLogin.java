@@ -16,12 +16,15 @@ final class DbcpLogin {
     static Login of(DataSource source) {
         BasicDataSource pool = (BasicDataSource) source;
         ConnectionFactory factory =
-                (ConnectionFactory) Objects.requireNonNull(Logins.call(pool, "createConnectionFactory"));
-        Login login = factory instanceof DriverConnectionFactory plain
-                        && plain.getClass() == DriverConnectionFactory.class
-                ? Logins.ofDriver(plain.getDriver(), plain.getConnectionString(), plain.getProperties())
-                : new Login(
-                        Logins.urlOf(pool), new Properties(), (url, unused) -> factory.createConnection(), List.of());
+                (ConnectionFactory) Objects.requireNonNull(LoginReader.call(pool, "createConnectionFactory"));
+        Login login =
+                factory instanceof DriverConnectionFactory plain && plain.getClass() == DriverConnectionFactory.class
+                        ? LoginReader.ofDriver(plain.getDriver(), plain.getConnectionString(), plain.getProperties())
+                        : new Login(
+                                LoginReader.urlOf(pool),
+                                new Properties(),
+                                (url, unused) -> factory.createConnection(),
+                                List.of());
         for (String statement : pool.getConnectionInitSqls()) {
             login = login.then(statement);
         }

@@ -19,10 +19,10 @@ final class HikariLogin {
     /** Null if the pool gets its connections from JNDI. */
     static @Nullable Login of(DataSource source) {
         HikariDataSource pool = (HikariDataSource) source;
-        Object provider = Logins.call(pool, "getCredentialsProvider");
+        Object provider = LoginReader.call(pool, "getCredentialsProvider");
         Object credentials = provider == null && Boolean.getBoolean(ASKS_GETTERS)
                 ? null
-                : Logins.call(provider == null ? pool : provider, "getCredentials");
+                : LoginReader.call(provider == null ? pool : provider, "getCredentials");
         Login login = credentials == null
                 ? of(pool, pool.getUsername(), pool.getPassword())
                 : of(pool, ((Credentials) credentials).getUsername(), ((Credentials) credentials).getPassword());
@@ -36,13 +36,13 @@ final class HikariLogin {
             PropertyElf.setTargetFromProperties(inner, pool.getDataSourceProperties());
         }
         if (inner != null) {
-            return Logins.ofUnpooled(inner, user, password);
+            return LoginReader.ofUnpooled(inner, user, password);
         }
         return pool.getJdbcUrl() == null
                 ? null
-                : Logins.ofDriver(
+                : LoginReader.ofDriver(
                         pool.getDriverClassName(),
                         pool.getJdbcUrl(),
-                        Logins.properties(pool.getDataSourceProperties(), user, password));
+                        LoginReader.properties(pool.getDataSourceProperties(), user, password));
     }
 }

@@ -26,10 +26,10 @@ final class SpringDataSources {
             return null;
         }
         Properties properties =
-                Logins.properties(plain.getConnectionProperties(), plain.getUsername(), plain.getPassword());
+                LoginReader.properties(plain.getConnectionProperties(), plain.getUsername(), plain.getPassword());
         Login login = source instanceof SimpleDriverDataSource simple && simple.getDriver() != null
-                ? Logins.ofDriver(simple.getDriver(), plain.getUrl(), properties)
-                : Logins.ofDriver((String) null, plain.getUrl(), properties);
+                ? LoginReader.ofDriver(simple.getDriver(), plain.getUrl(), properties)
+                : LoginReader.ofDriver((String) null, plain.getUrl(), properties);
         return login.inSchema(plain.getSchema());
     }
 
@@ -47,7 +47,7 @@ final class SpringDataSources {
         List<Supplier<@Nullable DataSource>> targets = new ArrayList<>();
         targets.add(() -> router.getResolvedDefaultDataSource() != null
                 ? router.getResolvedDefaultDataSource()
-                : (DataSource) Logins.call(router, "determineTargetDataSource"));
+                : (DataSource) LoginReader.call(router, "determineTargetDataSource"));
         try {
             router.getResolvedDataSources()
                     .keySet()

@@ -15,15 +15,15 @@ final class TomcatLogin {
         PoolConfiguration pool = ((DataSourceProxy) source).getPoolProperties();
         String password = pool.getPassword();
         if (pool.getDataSource() instanceof DataSource inner) {
-            return Logins.ofUnpooled(inner, password == null ? null : pool.getUsername(), password)
+            return LoginReader.ofUnpooled(inner, password == null ? null : pool.getUsername(), password)
                     .then(pool.getInitSQL());
         }
         return pool.getDataSource() != null || pool.getUrl() == null
                 ? null
-                : Logins.ofDriver(
+                : LoginReader.ofDriver(
                                 pool.getDriverClassName(),
                                 pool.getUrl(),
-                                Logins.properties(pool.getDbProperties(), pool.getUsername(), password))
+                                LoginReader.properties(pool.getDbProperties(), pool.getUsername(), password))
                         .then(pool.getInitSQL());
     }
 }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param application null in a sidecar
  */
-record Servers(@Nullable Supplier<ApplicationDatabase> application) {
+record ServerResolver(@Nullable Supplier<ApplicationDatabase> application) {
 
-    static final Servers OF_METADATA = new Servers(null);
+    static final ServerResolver OF_METADATA = new ServerResolver(null);
 
     static List<MetadataField> fields() {
         return Stream.concat(

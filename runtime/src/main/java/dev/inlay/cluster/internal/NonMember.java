@@ -22,9 +22,10 @@ import reactor.core.publisher.Mono;
 
 /**
  * An instance that is to run alone, but finds members of its application at its start. It would activate their actors a second time, and
- * keep jobs where they do not look. So it uses their actors and their scheduler until the last of them has gone. Thread-safe.
+ * keep jobs where they do not look. So it is <em>attached</em> to the cluster: it uses their actors and their scheduler
+ * until the last of them has gone. Thread-safe.
  */
-public final class Guest {
+public final class NonMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
@@ -44,12 +45,12 @@ public final class Guest {
 
     private enum Phase {
         UNDECIDED,
-        VISITING,
+        ATTACHED,
         ALONE
     }
 
     /** Connects to nothing yet. */
-    public Guest(
+    public NonMember(
             ClusterSettings settings,
             AppIdentity app,
             String trustDomain,
@@ -68,9 +69,9 @@ public final class Guest {
         this.time = time;
     }
 
-    /** That of the database during the visit, and otherwise that of the instance's own scheduler. */
+    /** That of the database while it is attached, and otherwise that of the instance's own scheduler. */
     public TimeSource time() {
-        return clock.time().equals(time) ? time : time.withClock(() -> (isVisiting() ? clock.time() : time).now());
+        return clock.time().equals(time) ? time : time.withClock(() -> (isAttached() ? clock.time() : time).now());
     }
 
     public Cluster cluster() {
@@ -79,18 +80,19 @@ public final class Guest {
 
     /** @param alone that of an instance without a cluster */
     public Placement placement(Placement alone) {
-        return new GuestPlacement(this, alone, cluster.placement());
+        return new NonMemberPlacement(this, alone, cluster.placement());
     }
 
     /** @param alone that of an instance without a cluster, which takes over the jobs of {@link #asSource} */
     public JobScheduler scheduler(JobScheduler alone) {
-        return new GuestScheduler(this, alone, shared);
+        return new NonMemberScheduler(this, alone, shared);
     }
 
-    /** The visit ends before the jobs move, so that no new one stays behind. */
+    /** The instance detaches before the jobs move, so that no new one stays behind. */
     public FormerCluster asSource() {
-        // After an outage of the database all leases have expired. The membership of a visit waits before it evicts.
-        return jobs.asSource(decide().then(Mono.defer(() -> isVisiting() ? jobs.listed() : jobs.members()))
+        // After an outage of the database all leases have expired. While attached, its membership waits before it
+        // evicts.
+        return jobs.asSource(decide().then(Mono.defer(() -> isAttached() ? jobs.listed() : jobs.members()))
                 .flatMap(members -> members.isEmpty() ? left.thenReturn(false) : Mono.just(true)));
     }
 
@@ -109,7 +111,7 @@ public final class Guest {
                 .take(MAX_START_POLLS)
                 .last()
                 .filter(members -> !members.isEmpty())
-                .flatMap(members -> cluster.join().then(clock.start()).doOnSuccess(joined -> beginVisit(members)))
+                .flatMap(members -> cluster.join().then(clock.start()).doOnSuccess(joined -> attach(members)))
                 .doOnError(error -> LOG.warn(
                         "This instance runs alone, although its application may have members in the cluster: {}",
                         ErrorMessages.of(error)))
@@ -117,9 +119,9 @@ public final class Guest {
                 .doOnSuccess(done -> phase.compareAndSet(Phase.UNDECIDED, Phase.ALONE));
     }
 
-    private void beginVisit(List<MemberDescription> members) {
+    private void attach(List<MemberDescription> members) {
         typesOfMembers = members.stream().flatMap(MemberDescription::allTypes).collect(Collectors.toSet());
-        if (phase.compareAndSet(Phase.UNDECIDED, Phase.VISITING)) {
+        if (phase.compareAndSet(Phase.UNDECIDED, Phase.ATTACHED)) {
             LOG.warn(
                     "inlay.cluster.member is false, but the application has members in the cluster. Until the last of them has stopped, this instance"
                             + " uses their actors, workflows and jobs; then it takes these over (cure for a command or a web tier: set inlay.cluster.role=client instead)");
@@ -130,16 +132,16 @@ public final class Guest {
         return phase.get() != Phase.UNDECIDED;
     }
 
-    public boolean isVisiting() {
-        return phase.get() == Phase.VISITING;
+    public boolean isAttached() {
+        return phase.get() == Phase.ATTACHED;
     }
 
     /** Whether the members host an actor type. One that they lack stays in this instance. */
     boolean isRemote(String type) {
-        return isVisiting() && typesOfMembers.contains(type);
+        return isAttached() && typesOfMembers.contains(type);
     }
 
-    /** Ends the visit. Must be called while the store is open. Never fails. */
+    /** Detaches from the cluster. Must be called while the store is open. Never fails. */
     public Mono<Void> leave() {
         return left;
     }

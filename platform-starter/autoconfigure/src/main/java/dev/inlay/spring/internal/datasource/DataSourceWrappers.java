@@ -15,19 +15,20 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.util.ClassUtils;
 
 /** Looks through the proxies and decorators of a data source. */
-final class Wrappers {
+final class DataSourceWrappers {
 
     static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
 
-    private static final Map<String, Class<?>> KNOWN = present(ROUTER, Logins.HIKARI, Logins.TOMCAT, Logins.DBCP);
+    private static final Map<String, Class<?>> KNOWN =
+            present(ROUTER, LoginReader.HIKARI, LoginReader.TOMCAT, LoginReader.DBCP);
 
     static final boolean HAS_SPRING_JDBC = KNOWN.containsKey(ROUTER);
 
-    private Wrappers() {}
+    private DataSourceWrappers() {}
 
     private static Map<String, Class<?>> present(String... names) {
         Map<String, Class<?>> types = new LinkedHashMap<>();
-        ClassLoader loader = Wrappers.class.getClassLoader();
+        ClassLoader loader = DataSourceWrappers.class.getClassLoader();
         for (String name : names) {
             if (ClassUtils.isPresent(name, loader)) {
                 types.put(name, ClassUtils.resolveClassName(name, loader));

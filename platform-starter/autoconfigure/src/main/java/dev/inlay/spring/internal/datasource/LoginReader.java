@@ -20,26 +20,26 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Reads from a data source how it opens physical connections. Each pool is an optional library, which only its own class names. */
-final class Logins {
+final class LoginReader {
 
     static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
     static final String TOMCAT = "org.apache.tomcat.jdbc.pool.DataSourceProxy";
     static final String DBCP = "org.apache.commons.dbcp2.BasicDataSource";
 
-    private Logins() {}
+    private LoginReader() {}
 
     /** Null if its class is not known. */
     static @Nullable Login of(DataSource source) {
-        if (Wrappers.isA(source, HIKARI)) {
+        if (DataSourceWrappers.isA(source, HIKARI)) {
             return HikariLogin.of(source);
         }
-        if (Wrappers.isA(source, TOMCAT)) {
+        if (DataSourceWrappers.isA(source, TOMCAT)) {
             return TomcatLogin.of(source);
         }
-        if (Wrappers.isA(source, DBCP)) {
+        if (DataSourceWrappers.isA(source, DBCP)) {
             return DbcpLogin.of(source);
         }
-        return Wrappers.HAS_SPRING_JDBC ? SpringDataSources.login(source) : null;
+        return DataSourceWrappers.HAS_SPRING_JDBC ? SpringDataSources.login(source) : null;
     }
 
     /** A copy with the credentials. */

@@ -11,9 +11,9 @@ import java.util.Map;
  * @param settings those that it has set, with the role last
  * @param defaultPaths the search paths that a client may get who chooses none; empty if there is no init SQL, so that any session can tell
  */
-record Baseline(Map<String, String> settings, List<String> defaultPaths) {
+record InitialSettings(Map<String, String> settings, List<String> defaultPaths) {
 
-    static final Baseline NONE = new Baseline(Map.of(), List.of());
+    static final InitialSettings NONE = new InitialSettings(Map.of(), List.of());
 
     /** The first can be from the {@code connect_query} of a pooler. The login of this session may hide the default of its role or database. */
     private static final String DEFAULT_PATHS = """
@@ -28,16 +28,16 @@ record Baseline(Map<String, String> settings, List<String> defaultPaths) {
     from pg_settings where name = 'search_path'""";
 
     /** Executes the statements. */
-    static Baseline initialize(Session session, List<String> initSql) throws SQLException {
+    static InitialSettings initialize(Session session, List<String> initSql) throws SQLException {
         if (initSql.isEmpty()) {
             return NONE;
         }
         List<String> defaultPaths = NONE.defaultPaths(session);
-        return new Baseline(settingsAfter(session, initSql), defaultPaths);
+        return new InitialSettings(settingsAfter(session, initSql), defaultPaths);
     }
 
     /** Only tries the statements out, because the next transaction may have another session, and another client this one. */
-    static Baseline behindPooler(Session session, List<String> initSql) throws SQLException {
+    static InitialSettings behindPooler(Session session, List<String> initSql) throws SQLException {
         if (initSql.isEmpty()) {
             return NONE;
         }
@@ -53,7 +53,7 @@ record Baseline(Map<String, String> settings, List<String> defaultPaths) {
                         .toList());
         settings.entrySet().removeAll(before.entrySet());
         session.execute("rollback");
-        return new Baseline(settings, defaultPaths);
+        return new InitialSettings(settings, defaultPaths);
     }
 
     private static Map<String, String> settingsAfter(Session session, List<String> initSql) throws SQLException {

@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Keeps the jobs of a {@link Guest} in the cluster during its visit. Both schedulers trigger jobs meanwhile. Thread-safe. */
-record GuestScheduler(Guest guest, JobScheduler alone, ClusterJobScheduler shared)
+/** Keeps the jobs of a {@link NonMember} in the cluster while that is attached. Both schedulers trigger jobs meanwhile. Thread-safe. */
+record NonMemberScheduler(NonMember nonMember, JobScheduler alone, ClusterJobScheduler shared)
         implements JobScheduler, JobControl, MethodOffer.Receiver {
 
     private JobScheduler current() {
-        return guest.isVisiting() ? shared : alone;
+        return nonMember.isAttached() ? shared : alone;
     }
 
     private Mono<JobScheduler> decided() {
-        return guest.decide().then(Mono.fromSupplier(this::current));
+        return nonMember.decide().then(Mono.fromSupplier(this::current));
     }
 
     /** The members could not deliver the reminders of a type that they lack. */
     private Mono<JobScheduler> of(JobTarget target) {
         return decided()
                 .map(current ->
-                        target instanceof JobTarget.Actor actor && !guest.isRemote(actor.type()) ? alone : current);
+                        target instanceof JobTarget.Actor actor && !nonMember.isRemote(actor.type()) ? alone : current);
     }
 
     @Override
@@ -85,11 +85,11 @@ record GuestScheduler(Guest guest, JobScheduler alone, ClusterJobScheduler share
         shared.offer(methods);
     }
 
-    /** The runtime has started by now, so the visit is decided. The members may lack a method that this instance has. */
+    /** The runtime has started by now, so it is known whether the instance is attached. The members may lack a method that this instance has. */
     @Override
     public void startJobs(JobHandler handler) {
         alone.startJobs(handler);
-        if (guest.isVisiting()) {
+        if (nonMember.isAttached()) {
             shared.startJobs(handler);
         }
     }

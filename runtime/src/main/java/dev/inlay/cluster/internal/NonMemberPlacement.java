@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** Finds the actors of a {@link Guest}. Actors only ever move to this instance, so it need not follow the moves among members. Thread-safe. */
-record GuestPlacement(Guest guest, Placement alone, Placement cluster) implements Placement {
+/** Finds the actors of a {@link NonMember}. Actors only ever move to this instance, so it need not follow the moves among members. Thread-safe. */
+record NonMemberPlacement(NonMember nonMember, Placement alone, Placement cluster) implements Placement {
 
     @Override
     public void onMove(MoveListener listener) {
@@ -28,15 +28,15 @@ record GuestPlacement(Guest guest, Placement alone, Placement cluster) implement
 
     @Override
     public @Nullable ActorLocation find(String type, String id) {
-        return guest.isDecided() ? (guest.isRemote(type) ? cluster : alone).find(type, id) : null;
+        return nonMember.isDecided() ? (nonMember.isRemote(type) ? cluster : alone).find(type, id) : null;
     }
 
-    /** If the members have no host left, a call waits for a new one or for the end of the visit. */
+    /** If the members have no host left, a call waits for a new one or until this instance detaches. */
     @Override
     public Mono<ActorLocation> locate(String type, String id) {
-        return guest.decide().then(Mono.defer(() -> {
+        return nonMember.decide().then(Mono.defer(() -> {
             Mono<Void> next = cluster.nextChange();
-            return guest.isRemote(type)
+            return nonMember.isRemote(type)
                     ? Mono.justOrEmpty(cluster.find(type, id))
                             .switchIfEmpty(next.then(Mono.defer(() -> locate(type, id))))
                     : alone.locate(type, id);
@@ -45,7 +45,7 @@ record GuestPlacement(Guest guest, Placement alone, Placement cluster) implement
 
     @Override
     public boolean belongsHere(String type, String id) {
-        return !guest.isRemote(type) && alone.belongsHere(type, id);
+        return !nonMember.isRemote(type) && alone.belongsHere(type, id);
     }
 
     @Override
@@ -65,7 +65,7 @@ record GuestPlacement(Guest guest, Placement alone, Placement cluster) implement
 
     @Override
     public boolean isShared() {
-        return guest.isVisiting();
+        return nonMember.isAttached();
     }
 
     @Override
@@ -75,7 +75,7 @@ record GuestPlacement(Guest guest, Placement alone, Placement cluster) implement
 
     @Override
     public String status() {
-        return (guest.isVisiting() ? cluster : alone).status();
+        return (nonMember.isAttached() ? cluster : alone).status();
     }
 
     @Override

@@ -26,4 +26,16 @@ class MemberListTests {
         assertThat(list.stillRunning(wholesale)).isEqualTo(busy);
         assertThat(list.stillRunning(new AppIdentity("shop", "default"))).isEmpty();
     }
+
+    @Test
+    void aStoredDescriptionKeepsItsReportsAndItsRole() {
+        MemberDescription member = MemberDescription.parse("""
+                {"appId":"shop","namespace":"default","address":"10.0.0.2:50002","serving":true,"actorTypes":[],
+                 "withheld":["Cart"],"reached":["a"],"unreachable":["b"],"client":true}""");
+
+        assertThat(member.candidacy())
+                .isEqualTo(new MemberDescription.Candidacy(Set.of("Cart"), Set.of("a"), Set.of("b")));
+        assertThat(member.isClient()).isTrue();
+        assertThat(MemberDescription.parse(member.toJson())).isEqualTo(member);
+    }
 }

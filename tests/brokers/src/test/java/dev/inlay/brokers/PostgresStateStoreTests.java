@@ -5,15 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.component.Component;
-import dev.inlay.component.ComponentContext;
-import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.component.PermanentFailure;
-import dev.inlay.component.postgres.PostgresBrokerFactory;
-import dev.inlay.component.postgres.PostgresClusterStoreFactory;
-import dev.inlay.component.postgres.PostgresLockStoreFactory;
-import dev.inlay.component.postgres.PostgresStateStoreFactory;
 import dev.inlay.state.BulkStateException;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.Consistency;
@@ -30,12 +22,10 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
-import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
 import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
-import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.workflow.SharedWorkflowIndex;
 import dev.inlay.testkit.postgres.PgBouncer;
 import java.io.IOException;
@@ -43,28 +33,21 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** What the kit does not know: Dapr's tables and rows, rights, and the limits of PostgreSQL. */
-class PostgresStateStoreTests {
+class PostgresStateStoreTests extends StateTablesTestBase {
 
     /** What daprd had made before it listed keys. */
     static final Map<String, String> EARLIER_TABLES = Map.of("v1", """
@@ -81,59 +64,6 @@ class PostgresStateStoreTests {
             insert into state (key, value, expires_at) values
               ('json', '{"a": 1}', null), ('raw', 'hi', null), ('old', '1', now() - interval '1s')
             """);
-
-    private static PostgresServer server;
-    private static JdbcTemplate sql;
-
-    private final List<StateStore> stores = new ArrayList<>();
-
-    @BeforeAll
-    static void startServer() throws IOException {
-        server = PostgresServer.start();
-        sql = new JdbcTemplate(server.database("postgres"));
-        sql.execute("create role restricted login");
-    }
-
-    @AfterAll
-    static void stopServer() throws IOException {
-        server.close();
-    }
-
-    @BeforeEach
-    void emptyDatabase() {
-        sql.execute("drop schema public cascade; create schema public; grant usage on schema public to restricted");
-    }
-
-    @AfterEach
-    void closeStores() {
-        stores.forEach(store -> Calls.await(store.close()));
-    }
-
-    private StateStore create(String version, Map<String, String> fields) {
-        Map<String, String> metadata = new HashMap<>(fields);
-        metadata.put("connectionString", server.url("postgres"));
-        StateStore store = PostgresStores.create(version, metadata);
-        stores.add(store);
-        return store;
-    }
-
-    private StateStore open(String version, Map<String, String> fields) {
-        StateStore store = create(version, fields);
-        Calls.await(store.init());
-        return store;
-    }
-
-    private static StoreSet set(String key, String json) {
-        return new StoreSet(key, StateValue.json(json.getBytes(UTF_8)));
-    }
-
-    private static StoredValue get(StateStore store, String key) {
-        return Calls.result(store.get(new StoreGet(key)));
-    }
-
-    private static List<String> column(String query) {
-        return sql.queryForList(query, String.class);
-    }
 
     private static List<String> structure() {
         return column("""
@@ -254,11 +184,6 @@ class PostgresStateStoreTests {
         assertThat(started).succeedsWithin(Calls.TIMEOUT);
     }
 
-    private static void awaitBlocked() {
-        await().atMost(Calls.TIMEOUT).until(() -> !column("select locktype from pg_locks where not granted")
-                .isEmpty());
-    }
-
     @Test
     void tables_that_do_not_fit_are_refused_and_stay_as_they_are() {
         open("v1", Map.of());
@@ -272,140 +197,6 @@ class PostgresStateStoreTests {
         assertThat(Calls.failureOf(create("v1", Map.of()).init())).hasMessageContaining("has format version 4");
         assertThatThrownBy(() -> create("v1", Map.of("tableName", "a b")))
                 .isInstanceOf(InvalidComponentException.class);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "v1, table state (key text), tableName",
-        "v2, table state (expires_at date), tablePrefix",
-        "v2, view state as select 1, tablePrefix",
-        "v2, type state as enum (), tablePrefix",
-        "v2, table dapr_metadata (id int), metadataTableName"
-    })
-    void a_name_that_is_taken_is_refused_at_once_and_the_prefix_avoids_it(String version, String object, String cure) {
-        sql.execute("create " + object);
-        String columns = "select table_name || column_name from information_schema.columns"
-                + " where table_schema = 'public' and table_name !~ '^inlay_'";
-        List<String> before = column(columns);
-
-        assertIsRefusedForGood(create(version, Map.of()), cure);
-
-        Calls.await(open(version, Map.of("prefixNewTables", "true")).set(set("a", "1")));
-        assertThat(get(open(version, Map.of()), "a").value().bytes())
-                .asString(UTF_8)
-                .isEqualTo("1");
-        assertThat(column(columns)).isEqualTo(before);
-    }
-
-    @Test
-    void the_other_components_refuse_a_taken_name_of_any_of_their_tables() {
-        for (ComponentFactory factory : List.of(
-                new PostgresLockStoreFactory(), new PostgresBrokerFactory(), new PostgresClusterStoreFactory())) {
-            ComponentContext context = TestManifest.of(factory)
-                    .with(Map.of("connectionString", server.url("postgres")))
-                    .context();
-            emptyDatabase();
-            Component first = factory.create(context);
-            Calls.await(first.init());
-            Calls.await(first.close());
-
-            assertThat(tables()).isNotEmpty().allSatisfy(table -> {
-                emptyDatabase();
-                sql.execute("create table " + table + " (own int)");
-                Component refused = factory.create(context);
-                assertIsRefusedForGood(refused, "tablePrefix");
-                Calls.await(refused.close());
-                assertThat(tables()).containsExactly(table);
-            });
-        }
-    }
-
-    private static void assertIsRefusedForGood(Component component, String cure) {
-        assertThat(Calls.failureOf(component.init()))
-                .hasMessageContainingAll("the database already has", cure)
-                .matches(failure -> failure instanceof PermanentFailure known && known.isPermanent());
-    }
-
-    private static List<String> tables() {
-        return column("select tablename from pg_tables where schemaname = 'public' order by 1");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, inlay_metadata, inlay_state", "false, dapr_metadata, state"})
-    void instances_with_and_without_the_prefix_that_start_together_use_the_tables_of_the_first(
-            boolean prefixes, String metadata, String state) throws SQLException {
-        StateStore first = create("v2", Map.of("prefixNewTables", String.valueOf(prefixes)));
-        StateStore second = create("v2", Map.of("prefixNewTables", String.valueOf(!prefixes)));
-        List<CompletableFuture<Void>> starts = new ArrayList<>();
-        try (Connection other = server.database("postgres").getConnection();
-                Statement statement = other.createStatement()) {
-            statement.execute("select pg_advisory_lock(5317500600002)");
-            for (StateStore store : List.of(first, second)) {
-                starts.add(store.init().toFuture());
-                await().atMost(Calls.TIMEOUT)
-                        .until(() -> column("select locktype from pg_locks where not granted")
-                                        .size()
-                                == starts.size());
-            }
-        }
-        starts.forEach(start -> assertThat(start).succeedsWithin(Calls.TIMEOUT));
-
-        Calls.await(first.set(set("a", "1")));
-        assertThat(get(second, "a").value().bytes()).asString(UTF_8).isEqualTo("1");
-        assertThat(tables()).containsExactly(metadata, state);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"state", "inlay_state"})
-    void if_an_earlier_release_has_added_its_table_an_application_uses_the_one_with_its_values(String table)
-            throws IOException {
-        open("v2", Map.of("prefixNewTables", "true"));
-        sql.execute(new ClassPathResource("dev/inlay/component/postgres/state-v2.sql").getContentAsString(UTF_8));
-        String key =
-                TestManifest.of(new PostgresStateStoreFactory()).context().app().appId() + "||a";
-        sql.update("insert into " + table + " (key, value) values (?, '1')", key);
-
-        assertThat(get(open("v2", Map.of()), key).value().bytes())
-                .asString(UTF_8)
-                .isEqualTo("1");
-    }
-
-    @Test
-    void the_values_of_an_earlier_release_are_found_by_their_own_key_prefix() throws IOException {
-        open("v2", Map.of("prefixNewTables", "true"));
-        sql.execute(new ClassPathResource("dev/inlay/component/postgres/state-v2.sql").getContentAsString(UTF_8));
-        sql.execute(
-                "insert into state (key, value) values ('shared||a', '1'), ('a', '1'); insert into inlay_state (key, value) values ('other||a', '2')");
-
-        assertThat(get(open("v2", Map.of("keyPrefix", "shared")), "shared||a")).isNotNull();
-        assertThat(get(open("v2", Map.of("keyPrefix", "none")), "a")).isNotNull();
-    }
-
-    @Test
-    void a_store_keeps_its_table_beside_one_that_is_configured_with_the_prefixed_names() {
-        Calls.await(open("v2", Map.of()).set(set("a", "1")));
-        open("v2", Map.of("tablePrefix", "inlay_", "metadataTableName", "inlay_metadata"));
-
-        assertThat(get(open("v2", Map.of()), "a").value().bytes())
-                .asString(UTF_8)
-                .isEqualTo("1");
-    }
-
-    @Test
-    void a_table_may_have_a_name_that_no_type_can_have() {
-        open("v1", Map.of("tableName", "Position"));
-
-        assertThat(tables()).contains("position");
-    }
-
-    @Test
-    void a_missing_grant_does_not_lead_to_new_tables() {
-        open("v2", Map.of());
-        sql.execute("grant create on schema public to restricted");
-
-        assertThat(Calls.failureOf(create("v2", Map.of("user", "restricted", "prefixNewTables", "true"))
-                        .init()))
-                .hasMessageContaining("permission denied for table dapr_metadata");
     }
 
     @Test
@@ -520,15 +311,6 @@ class PostgresStateStoreTests {
         assertThat(column(scans + 0)).containsExactly("state_pkey");
     }
 
-    private static StoreSet fence(String key, String name) {
-        return new StoreSet(key, StateValue.raw(name.getBytes(UTF_8)));
-    }
-
-    private static Mono<Void> saveBehind(StateStore store, StoreSet fence) {
-        return store.transact(
-                List.of(set(fence.key() + ".data", "1")), List.of(new ExpectedValue(fence.key(), fence.value())));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"v1", "v2"})
     void a_transaction_that_has_waited_deletes_what_the_other_one_has_inserted(String version) throws SQLException {
@@ -592,21 +374,6 @@ class PostgresStateStoreTests {
                 .containsExactlyInAnyOrder("a true", "damaged false");
     }
 
-    /** The beginning of each value. Each reader then overwrites its bytes. */
-    private static List<String> readAtOnce(StateStore store, List<String> keys) {
-        return Calls.result(Flux.fromIterable(keys)
-                .flatMapSequential(key -> store.get(new StoreGet(key))
-                        .map(stored -> {
-                            byte[] bytes = stored.value().bytes();
-                            String beginning = new String(bytes, 0, Math.min(4, bytes.length), UTF_8);
-                            bytes[0] = '?';
-                            return beginning;
-                        })
-                        .defaultIfEmpty("absent")
-                        .onErrorReturn("failed"))
-                .collectList());
-    }
-
     @Test
     void long_results_are_complete() {
         StateStore store = open("v2", Map.of());
@@ -668,5 +435,34 @@ class PostgresStateStoreTests {
         assertThat(failure).isInstanceOf(StateStoreUnavailableException.class);
         await().atMost(Calls.TIMEOUT).ignoreExceptions().untilAsserted(() -> Calls.await(store.set(first)));
         assertThat(column("select key from state")).hasSize(201);
+    }
+
+    private static void awaitBlocked() {
+        await().atMost(Calls.TIMEOUT).until(() -> !column("select locktype from pg_locks where not granted")
+                .isEmpty());
+    }
+
+    private static StoreSet fence(String key, String name) {
+        return new StoreSet(key, StateValue.raw(name.getBytes(UTF_8)));
+    }
+
+    private static Mono<Void> saveBehind(StateStore store, StoreSet fence) {
+        return store.transact(
+                List.of(set(fence.key() + ".data", "1")), List.of(new ExpectedValue(fence.key(), fence.value())));
+    }
+
+    /** The beginning of each value. Each reader then overwrites its bytes. */
+    private static List<String> readAtOnce(StateStore store, List<String> keys) {
+        return Calls.result(Flux.fromIterable(keys)
+                .flatMapSequential(key -> store.get(new StoreGet(key))
+                        .map(stored -> {
+                            byte[] bytes = stored.value().bytes();
+                            String beginning = new String(bytes, 0, Math.min(4, bytes.length), UTF_8);
+                            bytes[0] = '?';
+                            return beginning;
+                        })
+                        .defaultIfEmpty("absent")
+                        .onErrorReturn("failed"))
+                .collectList());
     }
 }

@@ -291,4 +291,16 @@ class MigrationTests {
                 .contains("classpath:db/inlay/postgresql", "search path")
                 .doesNotContain("reachable");
     }
+
+    @Test
+    void tablesBehindTheFirstSchemaOfTheSearchPathAreUsedWithAWarning(CapturedOutput output) {
+        sql.execute(script + "create schema staging");
+
+        start("migrator", "--spring.datasource.hikari.connection-init-sql=set search_path = staging, public")
+                .close();
+
+        assertThat(output).contains("in the schema public, which is not the first of the search path");
+        assertThat(column("select tablename from pg_tables where schemaname = 'staging'"))
+                .isEmpty();
+    }
 }

@@ -230,4 +230,32 @@ class OddInstanceTests {
         assertThat(command).succeedsWithin(LIMIT);
         assertThat(command.join().hostsOfShelves()).isEqualTo(server.hostsOfShelves());
     }
+
+    @Test
+    void anInstanceThatIsNoMemberFollowsTheClockOfTheDatabaseBesideMembers() {
+        Desk server = start("postgresql", "server");
+        Desk command = start("postgresql", "command", NO_MEMBER, "clock-skew=5m");
+
+        command.order("1");
+        command.context().close();
+
+        awaitOrders("1");
+        assertThat(server.work().done).contains("workflow 1");
+    }
+
+    /** All leases have expired after an outage of the database, although the members still run. */
+    @Test
+    void anInstanceThatIsNoMemberDoesNotTakeOverAfterAnOutage() {
+        start("postgresql", "server");
+        Desk command = start("postgresql", "command", NO_MEMBER);
+
+        new JdbcTemplate(postgres.getPostgresDatabase())
+                .execute("begin; lock table " + appId.replace('-', '_')
+                        + "_cluster_members; select pg_sleep(8); commit");
+
+        await().during(Duration.ofSeconds(6))
+                .atMost(LIMIT)
+                .until(() -> command.runtime().clusterStatus() != null);
+        assertThat(command.hostsOfShelves()).containsOnly("server");
+    }
 }

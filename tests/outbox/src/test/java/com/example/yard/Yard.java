@@ -12,6 +12,7 @@ import dev.inlay.job.JobOptions;
 import dev.inlay.pubsub.PublishClient;
 import dev.inlay.pubsub.Topic;
 import dev.inlay.spring.InlayRuntimeCustomizer;
+import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
@@ -19,12 +20,15 @@ import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowContext;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -52,6 +56,13 @@ class Yard {
                     (RuntimeOptions) Objects.requireNonNull(ReflectionTestUtils.getField(builder, "options"));
             ReflectionTestUtils.setField(builder, "options", options.withInternalListenAddress(ADDRESS));
         };
+    }
+
+    @Bean
+    @ConditionalOnProperty("clock-skew")
+    InlayRuntimeCustomizer wrongClock(@Value("${clock-skew}") Duration skew) {
+        return builder ->
+                builder.time(TimeSource.system().withClock(() -> Instant.now().plus(skew)));
     }
 
     public static class Work {

@@ -427,6 +427,21 @@ class PostgresOutboxTests {
         }
 
         @Test
+        void the_event_of_a_tenant_that_could_not_be_checked_is_reported_after_the_start() {
+            DataSource busy = pool(main, 1);
+            DataSource source = tenants(busy);
+            OutboxRelay relay = relay(jdbc(source), TABLE, relayed);
+            TENANT.set(north);
+            inTransaction(busy, () -> publish(source, relay, "north"));
+            TENANT.remove();
+
+            relay.start().block(LIMIT);
+
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(relay.problem()).contains(REFUSAL));
+        }
+
+        @Test
         void a_schema_for_each_tenant_needs_the_name_of_the_table_with_its_schema() {
             sql.execute("create schema acme; create table acme.inlay_outbox (like inlay_outbox including all);"
                     + " create table acme.inlay_outbox_lease (like inlay_outbox_lease)");

@@ -38,7 +38,7 @@ final class CallMemory extends ServerStreamTracer {
 
     private final Reservation memory = MemoryBudget.PROCESS.reservation();
     private volatile @Nullable RefusableCall<?, ?> call;
-    private volatile boolean isReused;
+    private volatile @Nullable StreamReuse<?, ?> reuse;
     private boolean isFirstMessage = true;
     private long wireSize;
     private long uncompressedSize;
@@ -83,7 +83,7 @@ final class CallMemory extends ServerStreamTracer {
             return new ServerCall.Listener<>() {};
         }
         RefusableCall<Q, A> refusable = new RefusableCall<>(plain);
-        isReused = StreamReuse.SERVICE.equals(plain.getMethodDescriptor().getServiceName());
+        reuse = StreamReuse.ofStream(plain.getMethodDescriptor().getFullMethodName());
         call = refusable;
         return refusable.guard(next.startCall(refusable, headers));
     }
@@ -100,16 +100,19 @@ final class CallMemory extends ServerStreamTracer {
 
     @Override
     public void inboundMessage(int number) {
-        if (number > 0 && !isReused) {
+        if (number > 0 && reuse == null) {
             isFirstMessage = false;
             forgetMessage();
         }
     }
 
-    /** The callee requests the next message only after it has sent {@link StreamReuse#READY}, so no bytes are arriving. */
+    /** The callee requests the next message only after the last frame of a call, so no bytes are arriving. */
     @Override
     public void outboundMessageSent(int number, long optionalWireSize, long optionalUncompressedSize) {
-        if (isReused && StreamReuse.isSizeOfReady(optionalUncompressedSize)) {
+        StreamReuse<?, ?> protocol = reuse;
+        if (protocol != null && protocol.endsStream(optionalUncompressedSize)) {
+            memory.force(optionalUncompressedSize);
+        } else if (protocol != null && protocol.endsCall(optionalUncompressedSize)) {
             forgetMessage();
         }
     }

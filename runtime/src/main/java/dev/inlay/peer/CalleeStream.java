@@ -1,8 +1,6 @@
 package dev.inlay.peer;
 
-import dev.inlay.identity.SpiffeId;
-import dev.inlay.protocol.internal.peer.InternalInvokeRequestStream;
-import dev.inlay.protocol.internal.peer.InternalInvokeResponseStream;
+import com.google.protobuf.MessageLite;
 import dev.inlay.time.TimeSource;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -10,12 +8,13 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
 /**
- * The server side of one {@linkplain StreamReuse reused stream}. Each request becomes an {@link IncomingCall}.
+ * The server side of one {@linkplain StreamReuse reused stream}. Each request becomes a {@link Call}.
  *
  * <p>Invariants:
  *
@@ -25,22 +24,34 @@ import reactor.core.Disposables;
  *   <li>A call takes the lock of its stream while it holds its own. So the stream never enters a call while it holds its lock.
  * </ul>
  */
-final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> {
+final class CalleeStream<Q extends MessageLite, A extends MessageLite> implements StreamObserver<Q> {
 
     /**
      * How long a stream gets new calls. So no stream keeps a connection open that is idle, or that the caller or a proxy wants to close.
      */
     static final Duration MAX_AGE = Duration.ofSeconds(2);
 
-    private final LocalApplication application;
-    private final @Nullable SpiffeId callerIdentity;
-    private final ServerCallStreamObserver<InternalInvokeResponseStream> caller;
+    /** One call on a reused stream. */
+    interface Call<Q> {
+
+        /** Executes the whole request. */
+        void execute(Q request);
+
+        /** The stream can take more frames of the response. */
+        void onReady();
+
+        void onCancelled();
+    }
+
+    private final StreamReuse<Q, A> protocol;
+    private final Function<IncomingCall.Caller<A>, Call<Q>> newCall;
+    private final ServerCallStreamObserver<A> caller;
     private final TimeSource time;
-    private final Consumer<CalleeStream> onClose;
+    private final Consumer<CalleeStream<Q, A>> onClose;
     private final Disposable.Swap timer = Disposables.swap();
     private final Turn turn = new Turn();
 
-    private @Nullable IncomingCall current;
+    private @Nullable Call<Q> current;
     private boolean isRetired;
     private boolean isClosed;
 
@@ -48,13 +59,13 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     private boolean isReadDue;
 
     CalleeStream(
-            LocalApplication application,
-            @Nullable SpiffeId callerIdentity,
-            ServerCallStreamObserver<InternalInvokeResponseStream> caller,
+            StreamReuse<Q, A> protocol,
+            Function<IncomingCall.Caller<A>, Call<Q>> newCall,
+            ServerCallStreamObserver<A> caller,
             TimeSource time,
-            Consumer<CalleeStream> onClose) {
-        this.application = application;
-        this.callerIdentity = callerIdentity;
+            Consumer<CalleeStream<Q, A>> onClose) {
+        this.protocol = protocol;
+        this.newCall = newCall;
         this.caller = caller;
         this.time = time;
         this.onClose = onClose;
@@ -67,7 +78,7 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
 
     void start() {
         timer.update(time.detachedScheduler().schedule(this::retire, MAX_AGE.toMillis(), TimeUnit.MILLISECONDS));
-        awaitNextCall();
+        awaitNextCall(true);
     }
 
     /** Ends the stream: now, or after the call in progress. */
@@ -78,13 +89,15 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
         }
     }
 
-    private void awaitNextCall() {
+    private void awaitNextCall(boolean sendsReady) {
         synchronized (this) {
             current = null;
             if (isRetired) {
                 retire();
             } else if (!isClosed) {
-                caller.onNext(StreamReuse.READY);
+                if (sendsReady) {
+                    caller.onNext(protocol.ready());
+                }
                 isReadDue = true;
             }
         }
@@ -112,16 +125,15 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     }
 
     @Override
-    public void onNext(InternalInvokeRequestStream request) {
-        IncomingCall call = new IncomingCall(application, callerIdentity, turn);
+    public void onNext(Q request) {
+        Call<Q> call = newCall.apply(turn);
         synchronized (this) {
             if (isClosed) {
                 return;
             }
             current = call;
         }
-        call.onNext(request);
-        call.onCompleted();
+        call.execute(request);
     }
 
     @Override
@@ -135,7 +147,7 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     }
 
     private void onCancelled() {
-        IncomingCall call;
+        Call<Q> call;
         synchronized (this) {
             markClosed();
             call = current;
@@ -147,7 +159,7 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     }
 
     private void onReady() {
-        IncomingCall call;
+        Call<Q> call;
         synchronized (this) {
             call = current;
         }
@@ -159,7 +171,7 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
     }
 
     /** The stream as its current call sees it. A call sends nothing after its end. */
-    private final class Turn implements IncomingCall.Caller {
+    private final class Turn implements IncomingCall.Caller<A> {
 
         /** The request has only one frame. */
         @Override
@@ -171,9 +183,10 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
         }
 
         @Override
-        public void send(InternalInvokeResponseStream frame) {
+        public void send(A frame) {
             synchronized (CalleeStream.this) {
                 if (!isClosed) {
+                    isRetired |= protocol.endsStream(frame.getSerializedSize());
                     caller.onNext(frame);
                 }
             }
@@ -181,7 +194,7 @@ final class CalleeStream implements StreamObserver<InternalInvokeRequestStream> 
 
         @Override
         public void finish() {
-            awaitNextCall();
+            awaitNextCall(!protocol.isUnary());
         }
 
         @Override

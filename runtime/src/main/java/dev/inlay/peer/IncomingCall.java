@@ -36,11 +36,14 @@ import reactor.util.context.Context;
  *       caller cancels the call.
  * </ul>
  */
-final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>, ChunkSender.Output {
+final class IncomingCall
+        implements StreamObserver<InternalInvokeRequestStream>,
+                CalleeStream.Call<InternalInvokeRequestStream>,
+                ChunkSender.Output {
 
     private final LocalApplication application;
     private final @Nullable SpiffeId callerIdentity;
-    private final Caller caller;
+    private final Caller<InternalInvokeResponseStream> caller;
     private final ChunkReceiver receiver;
     private final Disposable.Swap invocation = Disposables.swap();
     private final Reservation memory = MemoryBudget.PROCESS.reservation();
@@ -49,7 +52,7 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
     private volatile @Nullable ChunkSender sender;
 
     /** The gRPC stream of a call, or its turn on {@linkplain StreamReuse a reused stream}. */
-    interface Caller {
+    interface Caller<A> {
 
         /** Requests further frames of the request. */
         void request(int frames);
@@ -57,14 +60,15 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         /** Whether a frame can be sent without being buffered. */
         boolean isReady();
 
-        void send(InternalInvokeResponseStream frame);
+        void send(A frame);
 
         void finish();
 
         void fail(Status status);
     }
 
-    private record OwnStream(ServerCallStreamObserver<InternalInvokeResponseStream> stream) implements Caller {
+    private record OwnStream(ServerCallStreamObserver<InternalInvokeResponseStream> stream)
+            implements Caller<InternalInvokeResponseStream> {
 
         @Override
         public void request(int frames) {
@@ -92,7 +96,10 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         }
     }
 
-    IncomingCall(LocalApplication application, @Nullable SpiffeId callerIdentity, Caller caller) {
+    IncomingCall(
+            LocalApplication application,
+            @Nullable SpiffeId callerIdentity,
+            Caller<InternalInvokeResponseStream> caller) {
         this.application = application;
         this.callerIdentity = callerIdentity;
         this.caller = caller;
@@ -110,6 +117,12 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         stream.setOnCancelHandler(call::onCancelled);
         stream.request(1);
         return call;
+    }
+
+    @Override
+    public void execute(InternalInvokeRequestStream request) {
+        onNext(request);
+        onCompleted();
     }
 
     @Override
@@ -187,7 +200,8 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         onCancelled();
     }
 
-    void onCancelled() {
+    @Override
+    public void onCancelled() {
         synchronized (this) {
             closed = true;
         }
@@ -200,7 +214,8 @@ final class IncomingCall implements StreamObserver<InternalInvokeRequestStream>,
         }
     }
 
-    void onReady() {
+    @Override
+    public void onReady() {
         ChunkSender body = sender;
         if (body != null) {
             body.onReady();

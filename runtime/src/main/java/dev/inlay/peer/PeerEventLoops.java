@@ -4,6 +4,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import java.util.concurrent.Executor;
 import java.util.stream.StreamSupport;
 import reactor.netty.resources.LoopResources;
 
@@ -19,6 +20,14 @@ record PeerEventLoops(LoopResources loops) {
 
     EventLoopGroup servers() {
         return loops.onServer(LoopResources.DEFAULT_NATIVE);
+    }
+
+    /** The loop of {@link #servers} that runs on this thread. */
+    Executor current() {
+        return StreamSupport.stream(servers().spliterator(), false)
+                .filter(loop -> loop.inEventLoop())
+                .findFirst()
+                .orElseThrow();
     }
 
     int count() {

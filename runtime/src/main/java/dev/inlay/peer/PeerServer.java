@@ -77,7 +77,8 @@ public final class PeerServer {
             TimeSource time,
             @Nullable GrpcProxy proxy) {
         LocalApplication application = new LocalApplication(app, channel, access, telemetry);
-        CalleeStreams streams = new CalleeStreams(application, time);
+        ServiceInvocationService service = new ServiceInvocationService(application, actors, maxBodySize);
+        CalleeStreams streams = new CalleeStreams(time);
         this.reused = streams;
         this.credentials = credentials;
         this.server = new GrpcServer(
@@ -89,9 +90,8 @@ public final class PeerServer {
                 telemetry.serverCallListener(),
                 time,
                 builder -> builder.intercept(new AccessControlInterceptor(access))
-                        .addService(ServerInterceptors.intercept(
-                                new ServiceInvocationService(application, actors, maxBodySize), streams))
-                        .addService(streams.service())
+                        .addService(ServerInterceptors.intercept(service, streams))
+                        .addService(streams.service(application, service, new PeerEventLoops(loops)))
                         .fallbackHandlerRegistry(proxy == null ? null : proxy.forInternalPort()));
     }
 

@@ -81,8 +81,12 @@ public final class RemoteActors implements OutgoingActorCalls {
                     .setTypeUrl(reminder.dataType())
                     .setValue(UnsafeByteOperations.unsafeWrap(reminder.data())));
         }
+        Reminder request = message.build();
         return ReactiveCalls.unary(
-                        channel(address, appId), ServiceInvocationGrpc.getCallActorReminderMethod(), message.build())
+                        channel(address, appId),
+                        ServiceInvocationGrpc.getCallActorReminderMethod(),
+                        request,
+                        CallerStreams.optionsFor(request))
                 .onErrorMap(StatusRuntimeException.class, error -> PeerException.of(Status.fromThrowable(error)))
                 .then();
     }

@@ -21,21 +21,27 @@ final class ServerCallTracerFactory extends ServerStreamTracer.Factory {
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
-        if (fullMethodName.equals(StreamReuse.METHOD.getFullMethodName())) {
-            return new ReusedStreamTracer();
+        StreamReuse<?, ?> protocol = StreamReuse.ofStream(fullMethodName);
+        if (protocol != null) {
+            return new ReusedStreamTracer(protocol);
         }
         return new Tracer(new GrpcCallRecorder(listener, time, fullMethodName));
     }
 
-    /** Reports each call on {@linkplain StreamReuse a reused stream}. A call ends with {@link StreamReuse#READY}, or with the stream. */
+    /** Reports each call on {@linkplain StreamReuse a reused stream}. A call ends with its last frame, or with the stream. */
     private final class ReusedStreamTracer extends ServerStreamTracer {
 
+        private final StreamReuse<?, ?> protocol;
         private @Nullable GrpcCallRecorder call;
         private boolean hasResponse;
 
+        ReusedStreamTracer(StreamReuse<?, ?> protocol) {
+            this.protocol = protocol;
+        }
+
         @Override
         public synchronized void inboundMessage(int number) {
-            call = new GrpcCallRecorder(listener, time, StreamReuse.CARRIED.getFullMethodName());
+            call = new GrpcCallRecorder(listener, time, protocol.carried().getFullMethodName());
             hasResponse = false;
         }
 
@@ -48,11 +54,12 @@ final class ServerCallTracerFactory extends ServerStreamTracer.Factory {
 
         @Override
         public synchronized void outboundMessageSent(int number, long optionalWireSize, long uncompressedSize) {
-            if (StreamReuse.isSizeOfReady(uncompressedSize)) {
-                streamClosed(Status.OK);
-            } else if (call != null) {
+            if (call != null && protocol.isResponse(uncompressedSize)) {
                 call.sent(uncompressedSize);
                 hasResponse = true;
+            }
+            if (protocol.endsCall(uncompressedSize)) {
+                streamClosed(Status.OK);
             }
         }
 

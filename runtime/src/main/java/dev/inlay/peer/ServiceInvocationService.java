@@ -30,6 +30,9 @@ import reactor.core.publisher.Mono;
 /** The gRPC service for calls from other instances. */
 final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvocationImplBase {
 
+    private static final Status INCOMPLETE_ACTOR_CALL =
+            Status.INVALID_ARGUMENT.withDescription("the request has no message or no actor");
+
     private final LocalApplication application;
     private final IncomingActorCalls actors;
     private final int maxBodySize;
@@ -70,15 +73,17 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
 
     @Override
     public void callActor(InternalInvokeRequest envelope, StreamObserver<InternalInvokeResponse> caller) {
-        InvokeRequest request = actorRequest(envelope, caller);
-        if (request != null) {
-            Actor actor = envelope.getActor();
-            respond(
-                    actors.invoke(actor.getActorType(), actor.getActorId(), request)
-                            .flatMap(this::toMessage),
-                    ServiceInvocationService::actorFailure,
-                    caller);
-        }
+        respond(invokeActor(envelope), ServiceInvocationService::actorFailure, caller);
+    }
+
+    /** Must be called in the gRPC context of the call. */
+    Mono<InternalInvokeResponse> invokeActor(InternalInvokeRequest envelope) {
+        InvokeRequest request = actorRequest(envelope);
+        Actor actor = envelope.getActor();
+        return request == null
+                ? Mono.error(new RejectedCallException(INCOMPLETE_ACTOR_CALL))
+                : actors.invoke(actor.getActorType(), actor.getActorId(), request)
+                        .flatMap(this::toMessage);
     }
 
     @Override
@@ -87,8 +92,10 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
             super.callActorStream(envelope, caller);
             return;
         }
-        InvokeRequest request = actorRequest(envelope, caller);
-        if (request != null) {
+        InvokeRequest request = actorRequest(envelope);
+        if (request == null) {
+            caller.onError(INCOMPLETE_ACTOR_CALL.asRuntimeException());
+        } else {
             Actor actor = envelope.getActor();
             FlowControlledResponses.send(
                     runtime.stream(actor.getActorType(), actor.getActorId(), request)
@@ -98,12 +105,9 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
         }
     }
 
-    /** Null if the call has been rejected. */
-    private @Nullable InvokeRequest actorRequest(InternalInvokeRequest envelope, StreamObserver<?> caller) {
+    /** Null if the envelope is incomplete. */
+    private @Nullable InvokeRequest actorRequest(InternalInvokeRequest envelope) {
         if (!envelope.hasMessage() || !envelope.hasActor()) {
-            caller.onError(Status.INVALID_ARGUMENT
-                    .withDescription("the request has no message or no actor")
-                    .asRuntimeException());
             return null;
         }
         ByteString data = envelope.getMessage().getData().getValue();
@@ -118,6 +122,11 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
 
     @Override
     public void callActorReminder(Reminder reminder, StreamObserver<Empty> caller) {
+        respond(remindActor(reminder), ServiceInvocationService::actorFailure, caller);
+    }
+
+    /** Must be called in the gRPC context of the call. */
+    Mono<Empty> remindActor(Reminder reminder) {
         ActorReminder due = new ActorReminder(
                 reminder.getActorType(),
                 reminder.getActorId(),
@@ -127,11 +136,14 @@ final class ServiceInvocationService extends ServiceInvocationGrpc.ServiceInvoca
         Mono<Void> delivered = actors instanceof RuntimeActorCalls runtime
                 ? runtime.remind(due, AccessControlInterceptor.callerApp())
                 : actors.remind(due);
-        respond(delivered.thenReturn(Empty.getDefaultInstance()), ServiceInvocationService::actorFailure, caller);
+        return delivered.thenReturn(Empty.getDefaultInstance());
     }
 
     /** Dapr's instances recognize some failures by their texts. */
-    private static Status actorFailure(Throwable error) {
+    static Status actorFailure(Throwable error) {
+        if (error instanceof RejectedCallException rejected) {
+            return rejected.status();
+        }
         if (error.getCause() instanceof ActorStatusException refused) {
             return refused.status();
         }

@@ -9,7 +9,6 @@ import dev.inlay.message.MessageBody;
 import dev.inlay.protocol.internal.peer.InternalInvokeRequest;
 import dev.inlay.protocol.internal.peer.InternalInvokeResponse;
 import dev.inlay.protocol.internal.peer.ServiceInvocationGrpc;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -50,7 +49,7 @@ final class UnaryCall extends ClientCall.Listener<InternalInvokeResponse> {
             JsonCodec json) {
         return Mono.create(sink -> {
             ClientCall<InternalInvokeRequest, InternalInvokeResponse> call =
-                    channel.newCall(method, CallOptions.DEFAULT);
+                    channel.newCall(method, CallerStreams.optionsFor(request));
             sink.onCancel(() -> call.cancel("the caller cancelled the call", null));
             // The actor of an activity in daprd replies with an empty message.
             boolean mayBeEmpty = InternalActorTypes.contains(request.getActor().getActorType());

@@ -1,5 +1,6 @@
 package dev.inlay.peer;
 
+import com.google.protobuf.MessageLite;
 import dev.inlay.app.CallTracingInterceptor;
 import dev.inlay.app.ConnectionFailureInterceptor;
 import dev.inlay.codec.JsonCodec;
@@ -52,7 +53,7 @@ final class ReusingCaller implements ClientInterceptor, AutoCloseable {
 
     Mono<InvokeResponse> call(InvokeRequest request) {
         return Mono.create(sink -> new StreamingCall(
-                        channel.newCall(StreamReuse.CARRIED, CallerStreams.ONE_FRAME),
+                        channel.newCall(StreamReuse.INVOCATIONS.carried(), CallerStreams.ONE_FRAME),
                         request,
                         JsonCodec.standard(),
                         sink)
@@ -62,7 +63,7 @@ final class ReusingCaller implements ClientInterceptor, AutoCloseable {
     /** The counters of what is received change after the pool has seen it. */
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        if (!method.equals(StreamReuse.METHOD)) {
+        if (StreamReuse.ofStream(method.getFullMethodName()) == null) {
             ownStreams.incrementAndGet();
             return next.newCall(method, options);
         }
@@ -75,7 +76,7 @@ final class ReusingCaller implements ClientInterceptor, AutoCloseable {
                             @Override
                             public void onMessage(A frame) {
                                 super.onMessage(frame);
-                                if (frame.equals(StreamReuse.READY)) {
+                                if (((MessageLite) frame).getSerializedSize() == 0) {
                                     readyFrames.incrementAndGet();
                                 }
                             }

@@ -38,7 +38,7 @@ class StreamReuseEndTests extends StreamReuseFixture {
     void aLateCancellationDoesNotEndTheNextCall() {
         startWithAnIdleStream();
         ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> first =
-                caller.channel.newCall(StreamReuse.CARRIED, CallerStreams.ONE_FRAME);
+                caller.channel.newCall(StreamReuse.INVOCATIONS.carried(), CallerStreams.ONE_FRAME);
         text(Mono.create(sink -> new StreamingCall(first, post("first"), JsonCodec.standard(), sink).start()))
                 .block(LIMIT);
         awaitThat(() -> caller.readyFrames.get() == 2);

@@ -51,6 +51,7 @@ abstract class StreamReuseFixture {
     final Sinks.Many<Boolean> revocations = Sinks.many().multicast().directBestEffort();
     final List<InvokeRequest> executed = new CopyOnWriteArrayList<>();
     final List<String> metrics = new CopyOnWriteArrayList<>();
+    final RecordingActors actors = new RecordingActors(this::execute);
     final List<Runnable> cleanUp = new ArrayList<>();
 
     volatile AppChannel script = request -> Mono.just(ok(request.body()));
@@ -78,6 +79,13 @@ abstract class StreamReuseFixture {
     }
 
     void start() {
+        startCallee();
+        connect();
+        cleanUp.add(() -> server.stop(Duration.ZERO).block(LIMIT));
+    }
+
+    /** On the port of the previous callee, if there was one. */
+    void startCallee() {
         Telemetry telemetry = new Telemetry() {
             @Override
             public GrpcCallListener serverCallListener() {
@@ -86,15 +94,23 @@ abstract class StreamReuseFixture {
         };
         PeerCredentials keys = new RevocableCredentials(calleeKeys, revocations.asFlux());
         server = new PeerServer(
-                CALLEE, ANY_PORT, () -> this::execute, loops, keys, MAX_BODY, access, telemetry, time, null);
+                CALLEE,
+                new InetSocketAddress("127.0.0.1", port),
+                () -> this::execute,
+                loops,
+                keys,
+                MAX_BODY,
+                access,
+                actors,
+                telemetry,
+                time,
+                null);
         port = Objects.requireNonNull(server.start().block(LIMIT));
-        connect();
-        cleanUp.add(() -> server.stop(Duration.ZERO).block(LIMIT));
     }
 
     /** A server with only Dapr's service. */
     void startWithoutReuse(ServerInterceptor... interceptors) {
-        ServiceInvocationService service = new ServiceInvocationService(application(), null, MAX_BODY);
+        ServiceInvocationService service = new ServiceInvocationService(application(), actors, MAX_BODY);
         GrpcServer plain = new GrpcServer(
                 "the callee",
                 ANY_PORT,
@@ -109,7 +125,7 @@ abstract class StreamReuseFixture {
         cleanUp.add(() -> plain.stop(Duration.ZERO).block(LIMIT));
     }
 
-    LocalApplication application() {
+    private LocalApplication application() {
         return new LocalApplication(CALLEE, () -> this::execute, access, Telemetry.none());
     }
 
@@ -147,8 +163,13 @@ abstract class StreamReuseFixture {
         return call.flatMap(response -> response.body().toBytes(MAX_BODY)).map(bytes -> new String(bytes, UTF_8));
     }
 
+    /** Makes the kind of call that is tested. */
+    Mono<InvokeResponse> call(InvokeRequest request) {
+        return caller.call(request);
+    }
+
     void echo(String text) {
-        assertThat(text(caller.call(post(text))).block(LIMIT)).isEqualTo(text);
+        assertThat(text(call(post(text))).block(LIMIT)).isEqualTo(text);
     }
 
     /** Also waits until the stream is idle again. */
@@ -164,7 +185,7 @@ abstract class StreamReuseFixture {
     /** Starts a call to which the test responds. */
     CompletableFuture<String> callInProgress(Mono<InvokeResponse> response) {
         script = request -> response;
-        CompletableFuture<String> call = text(caller.call(post("slow"))).toFuture();
+        CompletableFuture<String> call = text(call(post("slow"))).toFuture();
         awaitThat(() -> executed.size() == 1);
         assertThat(caller.ownStreams).hasValue(2);
         script = request -> Mono.just(ok(request.body()));
@@ -182,7 +203,7 @@ abstract class StreamReuseFixture {
     /** A stream that reads one frame, and no response. */
     ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> openWithoutAnOffer() {
         ClientCall<InternalInvokeRequestStream, InternalInvokeResponseStream> stream =
-                caller.channel.newCall(StreamReuse.METHOD, CallOptions.DEFAULT);
+                caller.channel.newCall(StreamReuse.INVOCATIONS.method(), CallOptions.DEFAULT);
         stream.start(new ClientCall.Listener<>() {}, new Metadata());
         stream.request(1);
         return stream;

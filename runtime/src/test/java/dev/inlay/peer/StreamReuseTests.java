@@ -64,7 +64,7 @@ class StreamReuseTests extends StreamReuseFixture {
     @Test
     void aRefusedStreamIsTriedAgainOnlyAfterABackoff() {
         // The offer is accepted and the method is not, as behind a proxy.
-        startWithoutReuse(new CalleeStreams(application(), time));
+        startWithoutReuse(new CalleeStreams(time));
         echo("0");
         echo("1");
         awaitThat(() -> caller.closedStreams.get() == 1);

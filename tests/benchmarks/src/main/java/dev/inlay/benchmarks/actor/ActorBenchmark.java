@@ -74,7 +74,7 @@ public final class ActorBenchmark {
             Comparison comparison = new Comparison(rig, rows);
             comparison.add(Contender.EMBEDDED, "one instance", (its, contender) -> cluster(its, postgres, 1));
             comparison.add(Contender.EMBEDDED, "three instances", (its, contender) -> cluster(its, postgres, 3));
-            comparison.measureWithLatency(CLUSTER);
+            comparison.measureFirstMinuteAndSteady(CLUSTER);
         }
     }
 

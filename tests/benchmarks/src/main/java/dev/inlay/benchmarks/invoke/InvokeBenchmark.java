@@ -102,7 +102,7 @@ public final class InvokeBenchmark {
                         "--inlay.name-resolution.type=sqlite",
                         "--inlay.name-resolution.configuration.connectionString=" + names()));
         addSidecars(port, null, sidecar -> sidecar);
-        comparison.measureWithLatency(SERVLET);
+        comparison.measureFirstMinuteAndSteady(SERVLET);
     }
 
     private void withMtlsAndTracing() throws IOException {

@@ -9,6 +9,7 @@ import dev.inlay.benchmarks.table.Row;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,8 @@ public final class Comparison {
 
     /** The warm-up of a row about a young process. */
     public static final Duration EARLY = Duration.ofSeconds(8);
+
+    private static final Duration FIRST_MINUTE = Duration.ofMinutes(1);
 
     /** At the default rate, a round then has 1,000 calls, ten of them above the percentile. */
     private static final int LATENCY_STRETCH = 2;
@@ -86,6 +89,30 @@ public final class Comparison {
         measure(work, runs -> compare(work, runs, false, true));
     }
 
+    /**
+     * Measures the mean rate of new processes in their first minute under load, and then as {@link #measureWithLatency}. Sidecars have no such
+     * figure, because they share an application that is warm by then.
+     */
+    public void measureFirstMinuteAndSteady(String work) {
+        measure(work, runs -> {
+            Duration length = Collections.min(List.of(FIRST_MINUTE, settings.warmUpLimit()));
+            List<Run> cold = runs.stream()
+                    .filter(run -> !run.participant().contender().isSidecar())
+                    .toList();
+            // Not in turns: the compilers of one contender would work during the turns of the others.
+            cold.forEach(run -> run.measureCold(length));
+            for (String mode : modes(cold)) {
+                report(
+                        title(work, mode) + ", first " + length.toSeconds() + " s",
+                        Row.RATE,
+                        inMode(mode, cold),
+                        Run::rate);
+                report("", "CPU µs", inMode(mode, cold), Run::cpuTime);
+            }
+            compare(work, runs, false, true);
+        });
+    }
+
     /** Measures the first work of new processes twice: after {@link #EARLY}, and at its steady rate. */
     public void measureEarlyAndSteady(String work) {
         measure(work, runs -> {
@@ -143,10 +170,9 @@ public final class Comparison {
         if (withLatency) {
             inTurns(runs, run -> run.measureLatency(length.multipliedBy(LATENCY_STRETCH), settings.fixedRate()));
         }
-        for (String mode :
-                runs.stream().map(run -> run.participant().mode()).distinct().toList()) {
+        for (String mode : modes(runs)) {
             List<Run> shown = inMode(mode, runs);
-            report(mode.isEmpty() ? work : work + ", " + mode, Row.RATE, shown, rates::get);
+            report(title(work, mode), Row.RATE, shown, rates::get);
             report("", "CPU µs", shown, Run::cpuTime);
             if (withLatency) {
                 report(
@@ -156,6 +182,14 @@ public final class Comparison {
                         Run::latency);
             }
         }
+    }
+
+    private static List<String> modes(List<Run> runs) {
+        return runs.stream().map(run -> run.participant().mode()).distinct().toList();
+    }
+
+    private static String title(String work, String mode) {
+        return mode.isEmpty() ? work : work + ", " + mode;
     }
 
     private void inTurns(List<Run> runs, Consumer<Run> turn) {

@@ -20,7 +20,8 @@ final class Run {
     private final List<Double> cpuMicros = new ArrayList<>();
     private final List<Double> latencyMicros = new ArrayList<>();
     private Duration underLoad = Duration.ZERO;
-    private Figure.WarmUp warmUp = new Figure.WarmUp(Duration.ZERO, false);
+    private Duration coldRound = Duration.ZERO;
+    private Figure.@Nullable WarmUp warmUp;
 
     /** Null after a failure. */
     private @Nullable Load load;
@@ -64,7 +65,7 @@ final class Run {
         attempt((entrant, calls) -> {
             WarmUp progress = new WarmUp();
             Duration length = pace.stretched(WarmUp.STEP);
-            while (underLoad.compareTo(limit) < 0 && (untilLimit || !progress.isSteady())) {
+            while (underLoad.minus(coldRound).compareTo(limit) < 0 && (untilLimit || !progress.isSteady())) {
                 Duration before = sum(entrant.processes(), MeasuredProcess::compilationTime);
                 Round step = calls.run(length);
                 progress.add(
@@ -78,6 +79,12 @@ final class Run {
             rates.clear();
             cpuMicros.clear();
         });
+    }
+
+    /** A round before the warm-up. It does not count against the limit of the warm-up. */
+    void measureCold(Duration length) {
+        measureRate(length);
+        coldRound = length;
     }
 
     void measureRate(Duration length) {

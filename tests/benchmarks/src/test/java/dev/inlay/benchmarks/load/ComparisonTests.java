@@ -109,6 +109,20 @@ class ComparisonTests {
     }
 
     @Test
+    void theFirstMinuteHasARowOfItsOwnAndDoesNotShortenTheWarmUp() {
+        AtomicInteger rounds = new AtomicInteger();
+        comparison.add(
+                Contender.EMBEDDED, (its, contender) -> new Fake(work -> rounds.getAndIncrement() == 0 ? 600 : 700));
+
+        comparison.measureFirstMinuteAndSteady("work");
+
+        assertThat(lines())
+                .startsWith(
+                        "| work, first 6 s | per s |  | 100 |  |  |  |  |  |",
+                        "| work | per s |  | 700 |  |  |  |  | 10 |");
+    }
+
+    @Test
     void aModeHasRowsOfItsOwnThatRepeatTheOtherContenders() {
         comparison.add(Contender.RAW, (its, contender) -> new Fake(work -> 100));
         comparison.add(Contender.EMBEDDED, (its, contender) -> new Fake(work -> 200));

@@ -198,9 +198,10 @@ class ActorStreamReuseTests extends StreamReuseFixture {
     }
 
     @Test
-    void aLargeResponseCountsInTheMemoryBudgetUntilItIsRead() {
+    void aLargeResponseCountsInTheMemoryBudgetWhileItIsNotRead() {
         start();
-        int size = 3 << 20;
+        // The window of HTTP/2 grows to at most 8 MiB.
+        int size = 10 << 20;
         long threshold = MemoryBudget.PROCESS.used() + size / 2;
         script = request -> Mono.just(ok(MessageBody.of(new byte[size])));
         ClientCall<InternalInvokeRequest, InternalInvokeResponse> stream =
@@ -210,7 +211,7 @@ class ActorStreamReuseTests extends StreamReuseFixture {
         stream.sendMessage(envelope(post("")));
         awaitThat(() -> MemoryBudget.PROCESS.used() > threshold);
 
-        stream.request(2);
+        stream.cancel("not needed", null);
         awaitThat(() -> caller.closedStreams.get() == 1 && MemoryBudget.PROCESS.used() < threshold);
     }
 

@@ -26,7 +26,7 @@ final class ActivityHost implements ActorHosts.Streaming {
     private static final Duration FIRST_DELIVERY = Duration.ofMillis(500);
 
     /**
-     * Half of the reminders that an instance runs at a time; timers and guards need the others. The reminder of a further activity fails
+     * Half of the reminders that an instance runs at a time; timers and recovery reminders need the others. The reminder of a further activity fails
      * while the activity goes on, and so looks at it again every second.
      */
     private static final int MAX_WAITING = 125;
@@ -35,7 +35,7 @@ final class ActivityHost implements ActorHosts.Streaming {
     private static final Duration SHORT_WAIT = Duration.ofMillis(500);
 
     private final AtomicInteger waiting = new AtomicInteger();
-    private final MovedActivities moved;
+    private final ActivityLeases leases;
     private final Messenger messenger;
     private final Reminders reminders;
     private final LocalActivities activities;
@@ -49,11 +49,11 @@ final class ActivityHost implements ActorHosts.Streaming {
             Messenger messenger,
             Reminders reminders,
             LocalActivities activities,
-            MovedActivities moved,
+            ActivityLeases leases,
             Workers workers,
             TimeSource time) {
         this.workers = workers;
-        this.moved = moved;
+        this.leases = leases;
         this.messenger = messenger;
         this.reminders = reminders;
         this.activities = activities;
@@ -71,7 +71,9 @@ final class ActivityHost implements ActorHosts.Streaming {
 
     @Override
     public Flux<InvokeResponse> stream(ActorKey actor, InvokeRequest request) {
-        return moved.stream(actor, request);
+        return request.method().equals(PermitHost.HOLD)
+                ? leases.grant(actor)
+                : Flux.error(new ActorMethodNotFoundException(actor, request.method()));
     }
 
     @Override
@@ -93,11 +95,11 @@ final class ActivityHost implements ActorHosts.Streaming {
 
     /** The instance that had the reminder before may still be running the activity, or have died after the delivery of its result. */
     private Mono<Boolean> hasResult(ActorKey actor, Activity activity) {
-        Duration sinceMove = moved.sinceMove();
+        long movedNanos = leases.lastMoveNanos();
         Instant scheduled = Events.instant(activity.task().getTimestamp());
         return scheduled.plus(FIRST_DELIVERY).isAfter(time.now())
                 ? Mono.just(false)
-                : moved.awaitEnd(actor, sinceMove, DELIVERY_TIMEOUT)
+                : leases.awaitRelease(actor, movedNanos, DELIVERY_TIMEOUT)
                         .then(Mono.defer(() -> messenger.hasResult(activity)))
                         .delayUntil(isDone -> isDone
                                 ? Mono.empty()
@@ -126,7 +128,7 @@ final class ActivityHost implements ActorHosts.Streaming {
         return Mono.fromRunnable(() -> {
             LocalActivities.Execution execution = executions.remove(actor.id());
             if (execution != null && execution.equals(activities.find(execution.activity()))) {
-                moved.announce(actor, execution.delivered());
+                leases.holdInNewHost(actor, execution.delivered());
             }
         });
     }

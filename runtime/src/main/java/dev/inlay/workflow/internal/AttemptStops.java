@@ -152,9 +152,7 @@ final class AttemptStops implements Worker {
                 AttemptIds.newBuilder().addAllAttempts(attempts.values()).build();
         WorkflowActor workflow = active.apply(instanceId);
         Mono<StopReasons> call = messenger.checkStops(instanceId, question);
-        return (workflow == null
-                        ? call
-                        : Letter.StopCheck.ask(workflow, question).onErrorResume(refused -> call))
+        return (workflow == null ? call : workflow.checkStops(question).onErrorResume(refused -> call))
                 .timeout(TIMEOUT, time.scheduler())
                 .doOnNext(answer -> {
                     Iterator<StopReason> reasons = answer.getReasonsList().iterator();

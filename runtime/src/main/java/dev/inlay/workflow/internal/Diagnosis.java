@@ -4,11 +4,12 @@ import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 
-/** Asks the instance that hosts a workflow for its {@link Hindrances}. That does not read the workflow's state. Thread-safe. */
+/** Asks the instance that hosts a workflow for its {@link StuckWorkflows}. That does not read the workflow's state. Thread-safe. */
 record Diagnosis(RuntimeActors actors, ActorTypes types, Workers workers, TimeSource time) {
 
     static final String METHOD = "InlayExplain";
@@ -42,6 +43,6 @@ record Diagnosis(RuntimeActors actors, ActorTypes types, Workers workers, TimeSo
     }
 
     private static String noWorker(String description) {
-        return Hindrance.NO_WORKER.label() + ": " + description + " (cure: start one)";
+        return StuckReason.NO_WORKER.label() + ": " + description + " (cure: start one)";
     }
 }

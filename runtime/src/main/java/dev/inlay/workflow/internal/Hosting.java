@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
  */
 final class Hosting {
 
-    /** Longer than the usual delay of a guard, so a workflow stays active while it owes something. */
+    /** Longer than the usual delay of a recovery reminder, so a workflow stays active while it has pending work. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     /** So a series of calls does not move actors for each call, and a termination reaches the children. */

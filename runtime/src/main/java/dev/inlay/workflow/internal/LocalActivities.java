@@ -6,8 +6,12 @@ import dev.inlay.protocol.internal.workflow.ActivityReport;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
+import dev.inlay.workflow.internal.activation.Request;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +29,6 @@ import reactor.core.publisher.Sinks;
  */
 final class LocalActivities {
 
-    /** How often the activities that run here are reported to their workflow, after that has left this instance. */
-    static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
-
     /** Deliveries that fail for a shorter time are usual while actors move. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -36,13 +37,13 @@ final class LocalActivities {
 
     private static final Duration LATE_DELIVERY = Duration.ofMinutes(1);
 
-    /** Of workflows. Their guards alone would cost the store some hundred operations a second. */
+    /** Of workflows. Their recovery reminders alone would cost the store some hundred operations a second. */
     private static final int BACKLOG = 1_000;
 
     private final Worker worker;
     private final Messenger messenger;
     private final Function<String, @Nullable WorkflowActor> active;
-    private final Hindrances hindrances;
+    private final StuckWorkflows stuck;
     private final int slots;
     private final Alarm watchdog;
     private final TimeSource time;
@@ -74,15 +75,15 @@ final class LocalActivities {
             Worker worker,
             Messenger messenger,
             Function<String, @Nullable WorkflowActor> active,
-            Hindrances hindrances,
+            StuckWorkflows stuck,
             int slots,
             TimeSource time) {
         this.active = active;
         this.worker = worker;
         this.messenger = messenger;
-        this.hindrances = hindrances;
+        this.stuck = stuck;
         this.slots = slots;
-        this.watchdog = new Alarm(this::reportOverdue, Guard.DELAY, time);
+        this.watchdog = new Alarm(this::reportOverdue, RecoveryReminder.DELAY, time);
         this.time = time;
     }
 
@@ -150,7 +151,7 @@ final class LocalActivities {
 
     /** Reports what hinders work for an activity. */
     <T> Mono<T> reporting(Activity activity, Mono<T> work) {
-        return work.doOnError(HinderedException.class, error -> hindrances.report(activity.instanceId(), error));
+        return work.doOnError(StuckException.class, error -> stuck.report(activity.instanceId(), error));
     }
 
     private void reportOverdue() {
@@ -171,9 +172,9 @@ final class LocalActivities {
     }
 
     private void reportOverdue(Activity activity) {
-        hindrances.report(
+        stuck.report(
                 activity.instanceId(),
-                Hindrance.NO_REPLY,
+                StuckReason.NO_REPLY,
                 "the activity '" + activity.task().getTaskScheduled().getName() + "' has not answered for over "
                         + OVERDUE_AFTER.toMinutes()
                         + " minutes (cure: none if it is that long; otherwise restart the worker)");
@@ -193,7 +194,7 @@ final class LocalActivities {
         WorkflowActor workflow = messenger.isOwn(activity.appId()) ? active.apply(activity.instanceId()) : null;
         return workflow == null
                 ? call(activity, arrival)
-                : workflow.receive(new Letter.Event(arrival)).onErrorResume(refused -> call(activity, arrival));
+                : workflow.receive(new Request.Event(arrival)).onErrorResume(refused -> call(activity, arrival));
     }
 
     private Mono<Void> call(Activity activity, Arrival arrival) {
@@ -202,9 +203,9 @@ final class LocalActivities {
                 .deliverIfExists(activity.appId(), activity.instanceId(), arrival)
                 .doOnError(error -> {
                     if (time.since(start).compareTo(PATIENCE) > 0) {
-                        hindrances.report(
+                        stuck.report(
                                 activity.instanceId(),
-                                Hindrance.DELIVERY,
+                                StuckReason.DELIVERY,
                                 "the result of the activity '"
                                         + activity.task().getTaskScheduled().getName() + "' does not reach it: "
                                         + ErrorMessages.of(error));
@@ -231,7 +232,7 @@ final class LocalActivities {
     synchronized void workflowLeft(String instanceId) {
         OfWorkflow all = running.get(instanceId);
         if (all != null && all.reports == null) {
-            all.reports = Flux.interval(Duration.ZERO, REPORT_INTERVAL, time.scheduler())
+            all.reports = Flux.interval(Duration.ZERO, ActivityLeases.REPORT_INTERVAL, time.scheduler())
                     .onBackpressureDrop()
                     .takeWhile(tick -> !isClosed)
                     .concatMap(tick -> report(instanceId, all), 0)

@@ -6,6 +6,7 @@ import dev.inlay.actor.ActorKey;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -33,6 +34,8 @@ import reactor.util.retry.Retry;
 final class Messenger {
 
     private static final MessageHeaders PROTOBUF = MessageHeaders.of("content-type", "application/x-protobuf");
+
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5), 2);
 
     private final RuntimeActors actors;
     private final ActorTypes types;
@@ -214,10 +217,7 @@ final class Messenger {
 
     /** Repeats a call until it succeeds or is refused for good. Calls of workflows can be repeated without harm. */
     Retry untilAnswered(BooleanSupplier isWanted) {
-        return Retry.backoff(Long.MAX_VALUE, Duration.ofMillis(50))
-                .maxBackoff(Duration.ofSeconds(5))
-                .scheduler(time.scheduler())
-                .filter(error -> isTransient(error) && isWanted.getAsBoolean());
+        return BackoffRetry.of(BACKOFF, error -> isTransient(error) && isWanted.getAsBoolean(), time);
     }
 
     static boolean isTransient(Throwable error) {

@@ -72,11 +72,6 @@ final class PermitHost implements ActorHosts.Streaming {
         };
     }
 
-    /** Completes when nobody holds a permit of the actor. */
-    Mono<Void> awaitUnused(ActorKey actor) {
-        return permit(actor, 1, false).next().then();
-    }
-
     private Flux<InvokeResponse> permit(ActorKey actor, int limit, boolean isHeld) {
         return Flux.create(caller -> {
             change(actor, semaphore -> {

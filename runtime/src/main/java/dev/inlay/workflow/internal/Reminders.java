@@ -13,6 +13,7 @@ import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.scheduler.JobTarget;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.activation.CommitOrder;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
@@ -24,11 +25,9 @@ import reactor.core.publisher.Mono;
 /** The reminders of workflows. Each fires once, and is retried until it succeeds. Thread-safe. */
 final class Reminders {
 
-    /** The beginnings of Dapr's names. With each of the first two, daprd runs what is in the inbox. */
-    static final String START = "start";
-
-    static final String NEW_EVENT = "new-event";
+    /** The beginnings of Dapr's names. */
     static final String TIMER = "timer-";
+
     static final String RESULT = "activity-result";
 
     private static final String RUN_ACTIVITY = "run-activity";
@@ -37,13 +36,13 @@ final class Reminders {
 
     private final JobScheduler scheduler;
     private final ActorTypes types;
-    private final boolean hasDaprNames;
+    private final CommitOrder order;
     private final TimeSource time;
 
-    Reminders(JobScheduler scheduler, ActorTypes types, boolean hasDaprNames, TimeSource time) {
+    Reminders(JobScheduler scheduler, ActorTypes types, CommitOrder order, TimeSource time) {
         this.scheduler = scheduler;
         this.types = types;
-        this.hasDaprNames = hasDaprNames;
+        this.order = order;
         this.time = time;
     }
 
@@ -69,13 +68,11 @@ final class Reminders {
         return scheduler.delete(key(types.workflow(instanceId), name));
     }
 
-    static String startName(Run run) {
-        return START + "-" + shortId(run);
-    }
-
     Mono<Void> createStartTimer(Run run) {
         return create(
-                run.instanceId(), startName(run), Events.instant(run.start().getScheduledStartTimestamp()));
+                run.instanceId(),
+                run.startReminder(),
+                Events.instant(run.start().getScheduledStartTimestamp()));
     }
 
     Mono<Void> createTimer(Run run, HistoryEvent timer) {
@@ -102,22 +99,13 @@ final class Reminders {
     }
 
     private JobKey timerKey(Run run, HistoryEvent timer) {
-        return timerKey(run, timer, areTimersDistinct());
+        return timerKey(run, timer, order.dispatchesOnlyCommittedTasks());
     }
 
     /** With a name of its own for each run, a late deletion cannot hit the timer of the next run. */
     private JobKey timerKey(Run run, HistoryEvent timer, boolean isDistinct) {
         return key(
-                types.workflow(run.instanceId()), TIMER + timer.getEventId() + (isDistinct ? "-" + shortId(run) : ""));
-    }
-
-    /** Whether the timers of a run can be deleted while the next run creates its own. */
-    boolean areTimersDistinct() {
-        return !hasDaprNames;
-    }
-
-    private static String shortId(Run run) {
-        return Integer.toHexString(run.executionId().hashCode());
+                types.workflow(run.instanceId()), TIMER + timer.getEventId() + (isDistinct ? "-" + run.shortId() : ""));
     }
 
     Mono<Void> createActivity(Run run, HistoryEvent task) {
@@ -181,7 +169,7 @@ final class Reminders {
                 Mono.justOrEmpty(withRetention ? retentionKey(run.instanceId()) : null),
                 Mono.justOrEmpty(
                         run.start().hasScheduledStartTimestamp()
-                                ? key(types.workflow(run.instanceId()), startName(run))
+                                ? key(types.workflow(run.instanceId()), run.startReminder())
                                 : null));
         return ofTasks.concatWith(others).flatMap(scheduler::delete, 16).then();
     }

@@ -1,8 +1,6 @@
 package dev.inlay.workflow.internal;
 
-import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.search.StoredWorkflows;
@@ -11,14 +9,15 @@ import java.util.Optional;
 import reactor.core.publisher.Mono;
 
 /** Applies the current retention to the workflows that have ended. It goes by the keys of the store, which an index may not all have. */
-record RetentionSweep(StoredWorkflows stored, Workflows client, Effects effects, Reminders reminders, TimeSource time) {
+record RetentionSweep(
+        StoredWorkflows stored, Workflows client, ObligationExecutor executor, Reminders reminders, TimeSource time) {
 
     /** Leaves connections of the store to the workflows that run. */
     private static final int CONCURRENCY = 2;
 
     /** Returns the number of workflows that were purged. */
     Mono<Long> run() {
-        if (!effects.hasRetention()) {
+        if (!executor.hasRetention()) {
             return Mono.error(new IllegalStateException(
                     "workflows have no retention that could be applied (cure: set inlay.workflows.retention)"));
         }
@@ -28,10 +27,7 @@ record RetentionSweep(StoredWorkflows stored, Workflows client, Effects effects,
     }
 
     private Optional<Instant> expiryOf(Instance instance) {
-        HistoryEvent end = instance.history().end();
-        return end == null
-                ? Optional.empty()
-                : Optional.ofNullable(effects.retention(end)).map(Events.instant(end.getTimestamp())::plus);
+        return Optional.ofNullable(instance.history().end()).flatMap(executor::expiry);
     }
 
     /** Empty unless the workflow was purged. Reminders for all that are overdue would delay every job and timer behind them. */

@@ -7,6 +7,8 @@ import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Episode;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.time.Duration;
 import java.util.Set;
 import reactor.core.publisher.Mono;
@@ -55,8 +57,8 @@ record UnknownNames(Worker worker, TimeSource time) implements Worker {
             }
             // The history stays as it is until this step is committed or cancelled.
             return episode.past().stream().anyMatch(HistoryEvent::hasExecutionStarted)
-                    ? Mono.error(new HinderedException(
-                            Hindrance.UNKNOWN_NAME,
+                    ? Mono.error(new StuckException(
+                            StuckReason.UNKNOWN_NAME,
                             "no worker of this instance knows the workflow '" + name
                                     + "' any more (cure: deploy it again, or terminate the workflow)"))
                     : Mono.delay(GRACE, time.scheduler()).flatMap(elapsed -> worker.run(episode));

@@ -13,6 +13,8 @@ import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -238,8 +240,8 @@ public final class WorkerStreams implements Worker {
             Item item = queue.iterator().next();
             if (!item.isCancelled) {
                 if (lost.isQuarantined(item.key)) {
-                    item.caller.error(new HinderedException(
-                            Hindrance.WORKER_CRASHES,
+                    item.caller.error(new StuckException(
+                            StuckReason.WORKER_CRASHES,
                             "workers have disconnected " + lost.count(item.key) + " times while they ran '" + item.name
                                     + "', so it is retried with a back-off (cure: look in their log for a crash, or for a message above"
                                     + " the limit of their gRPC client;"
@@ -321,8 +323,8 @@ public final class WorkerStreams implements Worker {
         // The message has no size, so that a repetition does not add another stall.
         endRefused(
                 new Key(instanceId, OF_WORKFLOW),
-                caller -> caller.error(new HinderedException(
-                        Hindrance.PAYLOAD_SIZE,
+                caller -> caller.error(new StuckException(
+                        StuckReason.PAYLOAD_SIZE,
                         "the reply of the workflow's code, with its result and the inputs of its tasks, exceeds the max body size of "
                                 + maxSize
                                 + " bytes (cure: increase daprd --max-body-size or inlay.max-body-size; for later"

@@ -5,6 +5,8 @@ import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -65,8 +67,8 @@ final class Workers implements Worker {
         } else if (own == null || streams.count() > 0) {
             return streams;
         }
-        throw new HinderedException(
-                Hindrance.UNKNOWN_NAME,
+        throw new StuckException(
+                StuckReason.UNKNOWN_NAME,
                 "this instance has no " + missing
                         + ", and no worker of an SDK (cure: deploy one, or terminate the workflow)");
     }
@@ -100,8 +102,8 @@ final class Workers implements Worker {
         return own.repeat(work)
                 .flatMap(
                         count -> Mono.error(
-                                new HinderedException(
-                                        Hindrance.WORKER_CRASHES,
+                                new StuckException(
+                                        StuckReason.WORKER_CRASHES,
                                         "instances have ended " + (count + 1) + " times while they ran '" + name
                                                 + "', so it is retried with a back-off (cure: look in their log for a crash, as for lack of memory; terminate the workflow)")));
     }

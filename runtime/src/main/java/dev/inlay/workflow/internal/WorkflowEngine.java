@@ -8,6 +8,7 @@ import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.activation.Activation;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.search.Indexer;
 import dev.inlay.workflow.internal.search.StoredWorkflows;
@@ -23,7 +24,7 @@ public final class WorkflowEngine {
 
     private final WorkflowObserver observer;
     private final Diagnosis diagnosis;
-    private final Hindrances hindrances;
+    private final StuckWorkflows stuck;
     private final Workers workers;
     private final LocalActivities activities;
     private final AttemptStops stops;
@@ -53,7 +54,7 @@ public final class WorkflowEngine {
         this.observer = new WorkflowObserver(context.telemetry(), context.maxBodySize(), time);
         this.workers = new Workers(new WorkerStreams(this::workersChanged, this::deliverLate, time));
         this.diagnosis = new Diagnosis(actors, types, workers, time);
-        this.hindrances = new Hindrances(observer.listener(), time);
+        this.stuck = new StuckWorkflows(observer.listener(), time);
         this.limited = new LimitedWorker(
                 observer.observe(workers),
                 settings,
@@ -61,14 +62,16 @@ public final class WorkflowEngine {
                 context.maxBodySize(),
                 time);
         Worker worker = new UnknownNames(limited, time);
-        Reminders reminders = new Reminders(context.scheduler(), types, settings.writesDaprReminders(), time);
+        Reminders reminders = new Reminders(context.scheduler(), types, settings.commitOrder(), time);
         Messenger messenger = new Messenger(actors, types, reminders, context.maxBodySize(), time);
         WorkflowAccess access = new WorkflowAccess(
                 context.app(), policies, actor -> InstanceStore.peek(actor, actors), observer.listener());
         this.stops = new AttemptStops(worker, workers, messenger, this::findActive, actors::areShared, time);
         this.activities = new LocalActivities(
-                stops, messenger, this::findActive, hindrances, LimitedWorker.activitySlots(settings), time);
-        Effects effects = new Effects(context.app(), settings, reminders, messenger, activities, workers, time);
+                stops, messenger, this::findActive, stuck, LimitedWorker.activitySlots(settings), time);
+        ActivityLeases leases = new ActivityLeases(actors, time);
+        ObligationExecutor executor = new ObligationExecutor(
+                context.app(), settings, reminders, messenger, activities, leases, workers, time);
         StoredWorkflows stored = storedWorkflows(context, types, actors);
         Indexer indexer =
                 new Indexer(context.app(), stored, settings.retention().values(), time);
@@ -76,36 +79,37 @@ public final class WorkflowEngine {
         this.workflows = new WorkflowHost(
                 actors,
                 new WorkflowActor.Parts(
-                        new Step.Rules(
-                                context.app().appId(),
-                                context.app().namespaceOrDefault(),
-                                context.maxBodySize(),
-                                workers::embedsWorkflow),
-                        settings.writesDaprReminders(),
+                        new Activation.Settings(
+                                new Step.Rules(
+                                        context.app().appId(),
+                                        context.app().namespaceOrDefault(),
+                                        context.maxBodySize(),
+                                        workers::embedsWorkflow),
+                                settings.commitOrder(),
+                                executor::expiry),
                         worker,
                         workers,
-                        effects,
+                        executor,
                         stops,
                         reminders,
                         watchers,
                         indexer,
-                        hindrances,
+                        stuck,
                         observer,
                         time),
+                leases,
                 this::workflowLeft,
                 this::client);
         Map<String, ActorHost> hosts = new HashMap<>(Map.of(
                 types.workflows(""), workflows,
-                types.activities(""),
-                        new ActivityHost(
-                                messenger, reminders, activities, new MovedActivities(actors, time), workers, time),
+                types.activities(""), new ActivityHost(messenger, reminders, activities, leases, workers, time),
                 types.retention(), new RetentionHost(messenger)));
         if (!settings.globalLimits().equals(GlobalLimits.NONE)) {
             hosts.put(types.permits(), new PermitHost(actors, time));
         }
         this.hosting = new Hosting(registry, new ActorHosts(Map.copyOf(hosts), access), actors, time);
         this.client = new Workflows(actors, types, messenger, workflows, hosting, watchers, observer, time);
-        this.retention = new RetentionSweep(stored, client, effects, reminders, time);
+        this.retention = new RetentionSweep(stored, client, executor, reminders, time);
         this.queues = new Queues(types, messenger, time);
         this.hostQueues = () -> hosting.add(types.queues(), new QueueHost(actors, reminders, queues, client, time));
     }
@@ -190,7 +194,7 @@ public final class WorkflowEngine {
 
     private void beginStop() {
         isStopping = true;
-        hindrances.close();
+        stuck.close();
     }
 
     void close() {

@@ -16,6 +16,8 @@ import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.workflow.internal.activation.Input;
+import dev.inlay.workflow.internal.activation.Request;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Refusal;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Translates calls and reminders of Dapr's actor type for workflows into letters. Thread-safe. */
+/** Translates calls and reminders of Dapr's actor type for workflows into requests. Thread-safe. */
 final class WorkflowHost implements ActorHosts.Streaming {
 
     /** By these reminders, daprd delivers the event in their data. */
@@ -39,6 +41,7 @@ final class WorkflowHost implements ActorHosts.Streaming {
 
     private final RuntimeActors actors;
     private final WorkflowActor.Parts parts;
+    private final ActivityLeases leases;
     private final Consumer<String> onDeactivation;
     private final Supplier<Workflows> client;
     private final Map<String, WorkflowActor> active = new ConcurrentHashMap<>();
@@ -46,15 +49,17 @@ final class WorkflowHost implements ActorHosts.Streaming {
     WorkflowHost(
             RuntimeActors actors,
             WorkflowActor.Parts parts,
+            ActivityLeases leases,
             Consumer<String> onDeactivation,
             Supplier<Workflows> client) {
         this.actors = actors;
         this.parts = parts;
+        this.leases = leases;
         this.onDeactivation = onDeactivation;
         this.client = client;
     }
 
-    /** A workflow orders its letters itself, so that those that wait can share a commit. */
+    /** A workflow orders its requests itself, so that those that wait can share a commit. */
     @Override
     public boolean isReadOnly(String actorType, String method) {
         return true;
@@ -95,7 +100,7 @@ final class WorkflowHost implements ActorHosts.Streaming {
     }
 
     void workerConnected() {
-        active.values().forEach(WorkflowActor::workerConnected);
+        active.values().forEach(actor -> actor.submit(Input.Signal.WORKER_CONNECTED));
     }
 
     @Override
@@ -109,22 +114,22 @@ final class WorkflowHost implements ActorHosts.Streaming {
                 case Protocol.RETRY ->
                     send(
                             actor,
-                            new Letter.Retry(Events.executionId(Protocol.parse(WorkflowInstance.parser(), request))));
+                            new Request.Retry(Events.executionId(Protocol.parse(WorkflowInstance.parser(), request))));
                 case Protocol.RERUN ->
-                    send(actor, new Letter.Fork(Protocol.parse(BackendWorkflowState.parser(), request)));
+                    send(actor, new Request.Fork(Protocol.parse(BackendWorkflowState.parser(), request)));
                 case Protocol.CHECK_RESULT ->
                     send(
                             actor,
-                            new Letter.Inquiry(Protocol.parse(HistoryEvent.parser(), request), generation(request)));
+                            new Request.Inquiry(Protocol.parse(HistoryEvent.parser(), request), generation(request)));
                 case Protocol.CHECK_STOPS ->
-                    Letter.StopCheck.ask(actor, Protocol.parse(AttemptIds.parser(), request))
+                    actor.checkStops(Protocol.parse(AttemptIds.parser(), request))
                             .map(answer -> Protocol.response(answer.toByteArray()));
                 case Protocol.PURGE ->
-                    send(actor, new Letter.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION)));
+                    send(actor, new Request.Purge(force, false, Protocol.has(request, Protocol.BY_RETENTION)));
                 case Protocol.PURGE_TREE ->
                     client.get()
                             .purgeChildren(key.id(), force)
-                            .flatMap(count -> actor.receive(new Letter.Purge(force, true, false))
+                            .flatMap(count -> actor.receive(new Request.Purge(force, true, false))
                                     .thenReturn(count + 1))
                             .map(count -> Protocol.response(PurgeInstancesResponse.newBuilder()
                                     .setDeletedInstanceCount(count)
@@ -136,20 +141,19 @@ final class WorkflowHost implements ActorHosts.Streaming {
                             .then());
                 case Protocol.REPORT_ACTIVITIES ->
                     Protocol.acknowledge(Mono.fromRunnable(
-                            () -> actor.reports().add(Protocol.parse(ActivityReport.parser(), request))));
+                            () -> leases.grant(key.id(), Protocol.parse(ActivityReport.parser(), request))));
                 case Diagnosis.METHOD ->
-                    Mono.just(Protocol.response(
-                            parts.hindrances().explain(key.id()).getBytes(StandardCharsets.UTF_8)));
+                    Mono.just(Protocol.response(parts.stuck().explain(key.id()).getBytes(StandardCharsets.UTF_8)));
                 default -> Mono.error(new ActorMethodNotFoundException(key, request.method()));
             };
         });
     }
 
-    private static Mono<InvokeResponse> send(WorkflowActor actor, Letter.Content content) {
-        return Protocol.acknowledge(actor.receive(content));
+    private static Mono<InvokeResponse> send(WorkflowActor actor, Request request) {
+        return Protocol.acknowledge(actor.receive(request));
     }
 
-    private static Letter.Event start(InvokeRequest request) {
+    private static Request.Event start(InvokeRequest request) {
         CreateWorkflowInstanceRequest creation = Protocol.parse(CreateWorkflowInstanceRequest.parser(), request);
         HistoryEvent.Builder start = creation.getStartEvent().toBuilder();
         if (!start.hasExecutionStarted()) {
@@ -157,16 +161,16 @@ final class WorkflowHost implements ActorHosts.Streaming {
         } else if (creation.getEnforceUniqueInstanceId()) {
             start.getExecutionStartedBuilder().setInlayNeedsNewId(true);
         }
-        return new Letter.Event(Arrival.of(start.build()));
+        return new Request.Event(Arrival.of(start.build()));
     }
 
-    private static Letter.Event event(InvokeRequest request) {
+    private static Request.Event event(InvokeRequest request) {
         HistoryEvent event = Protocol.parse(HistoryEvent.parser(), request);
         if (event.hasExecutionStarted()) {
             throw Refusal.INVALID.exception("a workflow cannot be started by an event: ", null);
         }
         WithStart parts = WithStart.unpack(event);
-        return new Letter.Event(
+        return new Request.Event(
                 new Arrival(
                         parts.call(),
                         generation(request),
@@ -182,23 +186,23 @@ final class WorkflowHost implements ActorHosts.Streaming {
 
     @Override
     public Mono<TriggerResult> trigger(ActorKey key, ActorTrigger trigger) {
-        return Mono.defer(() -> activate(key).receive(contentOf(trigger)))
+        return Mono.defer(() -> activate(key).receive(requestOf(trigger)))
                 .onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND)
                 .thenReturn(TriggerResult.CONTINUE);
     }
 
-    private Letter.Content contentOf(ActorTrigger trigger) {
+    private Request requestOf(ActorTrigger trigger) {
         byte[] data = trigger.data().value();
         if (trigger.name().startsWith(Reminders.TIMER)) {
             DurableTimer timer = Protocol.parse(DurableTimer.parser(), data);
             HistoryEvent fired = timer.getTimerEvent().toBuilder()
                     .setTimestamp(Events.timestamp(parts.time().now()))
                     .build();
-            return new Letter.Event(new Arrival(fired, timer.getGeneration(), ""));
+            return new Request.Event(new Arrival(fired, timer.getGeneration(), ""));
         }
         return WITH_EVENT.stream().anyMatch(trigger.name()::startsWith)
-                ? new Letter.Event(Arrival.of(Protocol.parse(HistoryEvent.parser(), data)))
-                : new Letter.Wake(trigger.name());
+                ? new Request.Event(Arrival.of(Protocol.parse(HistoryEvent.parser(), data)))
+                : new Request.Wake(trigger.name(), parts.executor().hasBacklog());
     }
 
     @Override
@@ -206,7 +210,7 @@ final class WorkflowHost implements ActorHosts.Streaming {
         return Mono.fromRunnable(() -> {
             WorkflowActor actor = active.remove(key.id());
             if (actor != null) {
-                actor.deactivate();
+                actor.submit(Input.Signal.DEACTIVATED);
             }
             onDeactivation.accept(key.id());
         });

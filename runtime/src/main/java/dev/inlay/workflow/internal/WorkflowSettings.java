@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import dev.inlay.component.ManifestFields;
 import dev.inlay.time.Durations;
+import dev.inlay.workflow.internal.activation.CommitOrder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -57,5 +58,9 @@ public record WorkflowSettings(
 
     WorkflowSettings withDaprReminders(boolean writes) {
         return new WorkflowSettings(writes, maxWorkflows, maxActivities, retention, globalLimits);
+    }
+
+    CommitOrder commitOrder() {
+        return writesDaprReminders ? CommitOrder.DISPATCH_FIRST : CommitOrder.COMMIT_FIRST;
     }
 }

@@ -8,6 +8,7 @@ import dev.inlay.component.LogLines;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -254,7 +255,7 @@ class WorkflowScaleTests {
 
         lab.killAll();
         lab.instances.get(0).placement.isShared = false;
-        lab.pass(Guard.DELAY);
+        lab.pass(RecoveryReminder.DELAY);
 
         assertThat(lab.activities).hasSize(2);
     }

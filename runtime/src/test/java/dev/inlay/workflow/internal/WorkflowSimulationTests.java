@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +47,7 @@ class WorkflowSimulationTests {
             return flow.continueAsNew(
                     first + "|" + parallel.stream().map(join).collect(Collectors.joining()) + "|" + flow.join(child));
         });
-        GuardInvariant.watch(lab);
+        RecoveryInvariant.watch(lab);
         return lab;
     }
 
@@ -127,10 +130,34 @@ class WorkflowSimulationTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSimulationRepeatsExactlyFromItsSeed(boolean writesDaprReminders) {
+        for (long seed = 1; seed <= Math.max(1, RUNS / 5); seed++) {
+            assertThat(trace(lab(seed, writesDaprReminders)))
+                    .as("seed %d", seed)
+                    .hasSizeGreaterThan(100)
+                    .isEqualTo(trace(lab(seed, writesDaprReminders)));
+        }
+    }
+
+    /** Each write, reminder and activity, with its time in nanoseconds. Unique ids are random, and decide nothing. */
+    private static List<String> trace(Lab lab) {
+        List<String> trace = new ArrayList<>();
+        Consumer<Object> note = what -> trace.add(lab.time.nanoTime() + " " + what);
+        lab.store.aroundWrite =
+                writer -> note.accept(lab.store.operations + " changes, keys: " + lab.store.values.size());
+        lab.scheduler.onAdd = job -> note.accept("reminder for " + job.dueTime());
+        lab.onActivity = request -> note.accept(request.getInput().getValue());
+        runWithFaults(lab);
+        note.accept(lab.random.nextLong());
+        return trace;
+    }
+
     @Test
-    void theSimulationFailsWithoutGuards() {
+    void theSimulationFailsWithoutRecoveryReminders() {
         Lab lab = lab(1, false);
-        lab.scheduler.isIgnored = job -> Guard.isGuard(job.key().name());
+        lab.scheduler.isIgnored = job -> RecoveryReminder.matches(job.key().name());
 
         assertThatThrownBy(() -> runWithFaults(lab)).hasMessageContaining("has no guard");
     }

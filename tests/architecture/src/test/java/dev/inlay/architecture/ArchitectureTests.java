@@ -1,8 +1,13 @@
 package dev.inlay.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callConstructor;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethod;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.never;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -28,6 +33,8 @@ import dev.inlay.api.ApiConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The architecture rules. Each of them states its reason. */
@@ -36,6 +43,9 @@ class ArchitectureTests {
 
     private static final String STARTER = "dev.inlay.spring..";
     private static final String TEST_SUPPORT = "dev.inlay.test..";
+    private static final String[] PURE_WORKFLOW_PACKAGES = {
+        "dev.inlay.workflow.internal.activation", "dev.inlay.workflow.internal.core"
+    };
     private static final String[] COMPONENT_MODULES = {
         "dev.inlay.component.local..",
         "dev.inlay.component.sqlite..",
@@ -227,6 +237,23 @@ class ArchitectureTests {
                     "org.springframework.boot.web..",
                     "com.fasterxml.jackson..")
             .because("the other packages are the same for each generation of Spring Boot, and come in one jar");
+
+    @ArchTest
+    static final ArchRule theRulesOfWorkflowsArePure = classes()
+            .that()
+            .resideInAnyPackage(PURE_WORKFLOW_PACKAGES)
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(PURE_WORKFLOW_PACKAGES)
+                    .or(resideInAnyPackage("dev.inlay.protocol..", "com.google.protobuf", "org.jspecify.."))
+                    .or(resideInAnyPackage("java.lang", "java.time..", "java.nio", "java.nio.charset"))
+                    .or(resideInAnyPackage("java.util", "java.util.function", "java.util.regex", "java.util.stream"))
+                    .or(nameMatching(".*\\.search\\.Rows|.*\\.Sha256|java\\.security\\.MessageDigest"))
+                    .and(not(nameMatching(
+                            "java\\.(lang\\.(Thread.*|System|Runtime)|util\\.(Random|Timer)|time\\.Clock)"))))
+            .andShould(never(callMethod(UUID.class, "randomUUID")))
+            .andShould(never(callMethod(Math.class, "random")))
+            .andShould(never(callConstructor(SplittableRandom.class)))
+            .because("the crash protocol can be reviewed and simulated only if the same inputs give the same commands");
 
     @ArchTest
     static final ArchRule packagesAreNullMarked = classes()

@@ -101,6 +101,11 @@ public final class Instance {
         return !inbox.isEmpty() || !history.events().isEmpty();
     }
 
+    /** Whether events wait behind a stall. A workflow that is stalled only because it retries an activity slowly still takes its steps. */
+    public boolean isBlocked() {
+        return history.stall() != null && !inbox.isEmpty();
+    }
+
     public boolean hasEnded() {
         return history.end() != null;
     }

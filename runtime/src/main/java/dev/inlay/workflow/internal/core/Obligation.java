@@ -46,7 +46,7 @@ public record Obligation(Kind kind, Run run, HistoryEvent event) {
     }
 
     /** A timer that is not deleted fires without an effect, so nothing has to ensure that it is. */
-    public boolean needsGuard() {
+    public boolean needsRecovery() {
         return kind != Kind.DELETE_TIMER;
     }
 

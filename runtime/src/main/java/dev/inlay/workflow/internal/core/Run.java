@@ -7,6 +7,9 @@ import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 /** One generation of a workflow: from its start until it ends or continues as new. */
 public record Run(String instanceId, long generation, ExecutionStartedEvent start) {
 
+    /** How the names of the reminders for a start begin, also in daprd. */
+    public static final String START_REMINDER = "start";
+
     /** Unlike the generation, it is not used again after a purge. */
     public String executionId() {
         return Events.executionId(start.getWorkflowInstance());
@@ -34,5 +37,14 @@ public record Run(String instanceId, long generation, ExecutionStartedEvent star
                 .setInstanceId(instanceId)
                 .setExecutionId(StringValue.of(executionId()))
                 .build();
+    }
+
+    /** Tells the reminders of this run from those of others. */
+    public String shortId() {
+        return Integer.toHexString(executionId().hashCode());
+    }
+
+    public String startReminder() {
+        return START_REMINDER + "-" + shortId();
     }
 }

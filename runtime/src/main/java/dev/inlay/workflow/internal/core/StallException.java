@@ -2,32 +2,16 @@ package dev.inlay.workflow.internal.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** The code of a workflow cannot take its step. Nothing of the step is stored, and it is retried. The message names the cure. */
-public final class StallException extends RuntimeException {
+/** A workflow class cannot replay its history or take its step, for a reason that {@linkplain StuckReason#stalls stalls} it. */
+public final class StallException extends StuckException {
 
     private static final long serialVersionUID = 1;
 
-    /** Why not. */
-    public enum Kind {
-        /** The code does not fit the history. */
-        MISMATCH,
-        /** The code has thrown an exception. */
-        CODE_ERROR,
-        PAYLOAD_SIZE
+    public StallException(StuckReason reason, String message) {
+        super(reason, message);
     }
 
-    private final Kind kind;
-
-    public StallException(Kind kind, String message) {
-        this(kind, message, null);
-    }
-
-    public StallException(Kind kind, String message, @Nullable Throwable cause) {
-        super(message, cause, false, false);
-        this.kind = kind;
-    }
-
-    public Kind kind() {
-        return kind;
+    public StallException(StuckReason reason, String message, @Nullable Throwable cause) {
+        super(reason, message, cause);
     }
 }

@@ -74,7 +74,7 @@ public final class Step {
     /** The first events of a generation that has not begun. */
     private List<HistoryEvent> carried = List.of();
 
-    private @Nullable ExecutionStalledEvent stall;
+    private @Nullable StuckException stallCause;
     private boolean isBeginningStored;
 
     /** @param pending the inbox, and then the events that are accepted but not stored */
@@ -213,16 +213,17 @@ public final class Step {
         payloads.add(payload);
         if (payload.bytes() > maxBytes) {
             stall(
-                    StalledReason.PAYLOAD_SIZE_EXCEEDED,
-                    (payload.activity().isEmpty()
-                                    ? "the history"
-                                    : "the input of the activity '" + payload.activity() + "'")
-                            + " exceeds 95% of the max body size of " + rules.maxBytes()
-                            + " bytes (cure: increase daprd --max-body-size or inlay.max-body-size; for later"
-                            + " workflows, smaller payloads or continue-as-new)",
+                    new StuckException(
+                            StuckReason.PAYLOAD_SIZE,
+                            (payload.activity().isEmpty()
+                                            ? "the history"
+                                            : "the input of the activity '" + payload.activity() + "'")
+                                    + " exceeds 95% of the max body size of " + rules.maxBytes()
+                                    + " bytes (cure: increase daprd --max-body-size or inlay.max-body-size; for later"
+                                    + " workflows, smaller payloads or continue-as-new)"),
                     now);
         }
-        return stall == null;
+        return !isStalled();
     }
 
     /** What the code must run on next; null if the commit is known. */
@@ -236,7 +237,7 @@ public final class Step {
         episode = null;
         List<String> patches = response.getVersion().getPatchesList();
         if (response.getActionsList().stream().anyMatch(WorkflowAction::hasWorkflowVersionNotAvailable)) {
-            stall(
+            mismatch(
                     StalledReason.VERSION_NOT_AVAILABLE,
                     "Version not available: "
                             + Objects.requireNonNullElse(
@@ -246,7 +247,7 @@ public final class Step {
         }
         if (patches.size() < past.patches().size()
                 || !patches.subList(0, past.patches().size()).equals(past.patches())) {
-            stall(
+            mismatch(
                     StalledReason.PATCH_MISMATCH,
                     "Patch mismatch. History patches: " + past.patches() + ", current patches: " + patches + ". ",
                     now);
@@ -383,9 +384,23 @@ public final class Step {
         }
     }
 
-    /** The events stay in the inbox, for code that can handle them. */
-    public void stall(StalledReason reason, String description, Instant now) {
-        stall = ExecutionStalledEvent.newBuilder()
+    /** The history gets Dapr's description, which names no cure. */
+    private void mismatch(StalledReason reason, String description, Instant now) {
+        String cure = " (cure: deploy code with the version and the patches of this workflow, in their order)";
+        stallCause = new StuckException(StuckReason.MISMATCH, description.strip() + cure);
+        appendStall(reason, description, now);
+    }
+
+    /** The events stay in the inbox, for code that can handle them. Dapr has no reason for an exception, so only the description tells it from a mismatch. */
+    public void stall(StuckException cause, Instant now) {
+        stallCause = cause;
+        boolean isSize = cause.reason() == StuckReason.PAYLOAD_SIZE;
+        StalledReason reason = isSize ? StalledReason.PAYLOAD_SIZE_EXCEEDED : StalledReason.PATCH_MISMATCH;
+        appendStall(reason, String.valueOf(cause.getMessage()), now);
+    }
+
+    private void appendStall(StalledReason reason, String description, Instant now) {
+        ExecutionStalledEvent stall = ExecutionStalledEvent.newBuilder()
                 .setReason(reason)
                 .setDescription(description)
                 .build();
@@ -401,12 +416,12 @@ public final class Step {
     }
 
     public boolean isStalled() {
-        return stall != null;
+        return stallCause != null;
     }
 
     /** Null unless the step has stalled. */
-    public @Nullable ExecutionStalledEvent stallReason() {
-        return stall;
+    public @Nullable StuckException stallCause() {
+        return stallCause;
     }
 
     /** What has been compared with the limit. */

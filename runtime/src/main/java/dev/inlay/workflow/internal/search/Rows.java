@@ -50,7 +50,7 @@ public final class Rows {
     }
 
     /** @param before does not have the commit yet */
-    static boolean isChangedBy(Instance before, Commit commit) {
+    public static boolean isChangedBy(Instance before, Commit commit) {
         if (before.start() == null || commit.generation() != before.generation()) {
             return true;
         }

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -54,14 +55,14 @@ final class Abort {
     Signal mismatch(String description) {
         return raise(
                 new StallException(
-                        StallException.Kind.MISMATCH,
+                        StuckReason.MISMATCH,
                         description
                                 + " (cure: roll the code back, or guard the change with WorkflowContext.patched or a new version)"));
     }
 
     /** @param what the code does, and the cure */
     Signal misuse(String what) {
-        return raise(new StallException(StallException.Kind.CODE_ERROR, "its code " + what));
+        return raise(new StallException(StuckReason.CODE_ERROR, "its code " + what));
     }
 
     void check() {

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.stream.Stream;
 
 /** An exception that the code of a workflow has not expected. */
@@ -14,7 +15,7 @@ record CodeError(Throwable cause, WorkflowClass type) {
                 .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
         return new StallException(
-                StallException.Kind.CODE_ERROR,
+                StuckReason.CODE_ERROR,
                 "its code has thrown " + cause.getClass().getSimpleName() + place + ": " + Failures.messageOf(cause)
                         + " (cure: deploy a fix; to fail a workflow, throw a WorkflowFailure)",
                 cause);

@@ -7,6 +7,7 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.InterruptibleCall;
 import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -93,7 +94,7 @@ final class Executions {
     private WorkflowResponse checkSize(WorkflowResponse step) {
         if (step.getSerializedSize() > maxBytes) {
             throw new StallException(
-                    StallException.Kind.PAYLOAD_SIZE,
+                    StuckReason.PAYLOAD_SIZE,
                     "the result of its code, or the inputs of the tasks of one step, exceed the max body size of "
                             + maxBytes
                             + " bytes (cure: increase inlay.max-body-size; for later workflows, smaller payloads or fewer tasks at a time)");

@@ -13,6 +13,7 @@ import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,7 @@ final class Interpreter implements AutoCloseable {
         WorkflowClass found = catalog.find(run.name(), recording.version);
         if (found == null) {
             throw new StallException(
-                    StallException.Kind.MISMATCH,
+                    StuckReason.MISMATCH,
                     "there is no @Workflow class for '" + run.name() + "'"
                             + (recording.version.isEmpty() ? "" : " with the version " + recording.version)
                             + " (cure: deploy it until its workflows have ended)");
@@ -210,7 +211,7 @@ final class Interpreter implements AutoCloseable {
             return type.run().readArguments(input, codec);
         } catch (CodecException e) {
             throw abort.raise(new StallException(
-                    StallException.Kind.MISMATCH,
+                    StuckReason.MISMATCH,
                     "its input does not fit the parameters of the @Run method: " + e.getMessage()
                             + " (cure: deploy code that can read it, or terminate the workflow)"));
         }

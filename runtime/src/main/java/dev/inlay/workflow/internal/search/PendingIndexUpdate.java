@@ -6,7 +6,6 @@ import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.WorkflowIndex;
 import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +19,7 @@ import reactor.core.publisher.Mono;
  * The obligation of one activation to write the row of its workflow, which it retries with a back-off. Unlike other obligations, a later
  * one replaces an earlier one, and it outlasts a purge. Only for tasks of the activation.
  */
-public final class IndexDebt {
+public final class PendingIndexUpdate {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
 
@@ -34,6 +33,7 @@ public final class IndexDebt {
     private final String instanceId;
     private final Indexer indexer;
     private final Executor serial;
+    private final Runnable onCurrent;
     private final TimeSource time;
     private final Instant activated;
     private @Nullable WorkflowRow row;
@@ -46,8 +46,9 @@ public final class IndexDebt {
     private boolean isWithdrawn;
     private int failures;
 
-    /** @param serial the activation reconsiders its guard after each task */
-    public IndexDebt(String instanceId, Indexer indexer, Executor serial) {
+    /** @param onCurrent runs in a task of the activation when the row has all changes */
+    public PendingIndexUpdate(String instanceId, Indexer indexer, Executor serial, Runnable onCurrent) {
+        this.onCurrent = onCurrent;
         this.instanceId = instanceId;
         this.indexer = indexer;
         this.serial = serial;
@@ -58,15 +59,6 @@ public final class IndexDebt {
     /** Whether the workflow has a row in an index. */
     public boolean isIndexed() {
         return WorkflowRow.isStorable(instanceId) && indexer.index().mayExist();
-    }
-
-    /** @param before does not have the commit yet */
-    public boolean followsFrom(Instance before, Commit commit) {
-        return Rows.isChangedBy(before, commit) && isIndexed();
-    }
-
-    public boolean isOpen() {
-        return isOpen;
     }
 
     /**
@@ -81,7 +73,7 @@ public final class IndexDebt {
     }
 
     /** An earlier activation may have left the row behind its commit or purge. */
-    public void inherit() {
+    public void repair() {
         open();
     }
 
@@ -94,7 +86,7 @@ public final class IndexDebt {
                 : Mono.empty();
     }
 
-    /** A write that is due still has one attempt. After that the row stays with the guard. */
+    /** A write that is due still has one attempt. After that the row stays with the recovery reminder. */
     public void withdraw() {
         isWithdrawn = true;
     }
@@ -128,6 +120,8 @@ public final class IndexDebt {
         isOpen = isChanged;
         if (isOpen) {
             writeAfter(Duration.ZERO);
+        } else {
+            onCurrent.run();
         }
     }
 

@@ -5,6 +5,9 @@ import dev.inlay.error.InlayException;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.telemetry.internal.WorkflowListener;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import java.time.Duration;
 import java.util.Map;
@@ -18,11 +21,11 @@ import org.slf4j.LoggerFactory;
  * The workflows that this instance knows to be stuck, for their status, the log and the gauge. Whatever is stuck is retried, and each
  * attempt reports it again. So an entry is a lease, which needs no clean-up when its workflow moves or is deactivated. Thread-safe.
  */
-final class Hindrances {
+final class StuckWorkflows {
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
 
-    private static final Duration LEASE = Guard.DELAY.multipliedBy(3);
+    private static final Duration LEASE = RecoveryReminder.DELAY.multipliedBy(3);
 
     /** A store fails now and then, as for each workflow that moves. */
     private static final Duration STORE_GRACE = Duration.ofSeconds(10);
@@ -43,15 +46,15 @@ final class Hindrances {
     private volatile boolean isClosed;
 
     /** The times are monotonic, in nanoseconds. */
-    private record Entry(Hindrance hindrance, String description, long since, long renewed, boolean isShown) {}
+    private record Entry(StuckReason reason, String description, long since, long renewed, boolean isShown) {}
 
-    Hindrances(WorkflowListener listener, TimeSource time) {
+    StuckWorkflows(WorkflowListener listener, TimeSource time) {
         this.listener = listener;
         this.time = time;
     }
 
-    void report(String instanceId, HinderedException failure) {
-        report(instanceId, failure.hindrance(), String.valueOf(failure.getMessage()));
+    void report(String instanceId, StuckException failure) {
+        report(instanceId, failure.reason(), String.valueOf(failure.getMessage()));
     }
 
     /** The failure has ended an activation. */
@@ -65,29 +68,29 @@ final class Hindrances {
                 instanceId,
                 ErrorMessages.of(failure),
                 isExpected ? null : failure);
-        report(instanceId, Hindrance.STORE, "it cannot be read or saved: " + ErrorMessages.of(failure));
+        report(instanceId, StuckReason.STORE, "it cannot be read or saved: " + ErrorMessages.of(failure));
     }
 
-    synchronized void report(String instanceId, Hindrance hindrance, String description) {
+    synchronized void report(String instanceId, StuckReason reason, String description) {
         Entry earlier = entries.get(instanceId);
         if (isClosed || (earlier == null && entries.size() >= MAX_ENTRIES)) {
             return;
         }
         long now = time.nanoTime();
-        boolean isSame = earlier != null && earlier.hindrance() == hindrance;
+        boolean isSame = earlier != null && earlier.reason() == reason;
         long since = earlier != null && isSame ? earlier.since() : now;
-        boolean isShown = hindrance != Hindrance.STORE || now - since >= STORE_GRACE.toNanos();
+        boolean isShown = reason != StuckReason.STORE || now - since >= STORE_GRACE.toNanos();
         // A line break in a name would begin a line of the log.
         String cut = description
                 .substring(0, Math.min(description.length(), MAX_DESCRIPTION))
                 .replaceAll("\\p{Cntrl}", " ");
-        entries.put(instanceId, new Entry(hindrance, cut, since, now, isShown));
+        entries.put(instanceId, new Entry(reason, cut, since, now, isShown));
         if (earlier == null || !isSame || earlier.isShown() != isShown) {
             uncount(earlier);
             if (isShown) {
-                listener.stuckWorkflowsChanged(hindrance.label(), 1);
+                listener.stuckWorkflowsChanged(reason.label(), 1);
                 if (++warnings <= MAX_LOGGED_PER_LEASE) {
-                    LOG.warn("The workflow '{}' cannot go on ({}): {}", instanceId, hindrance.label(), cut);
+                    LOG.warn("The workflow '{}' cannot go on ({}): {}", instanceId, reason.label(), cut);
                 }
             }
         }
@@ -99,15 +102,10 @@ final class Hindrances {
         isClosed = true;
     }
 
-    /** The workflow has gone on. */
-    void clear(String instanceId) {
-        clear(instanceId, null);
-    }
-
-    /** @param hindrance the one that is over; null for any */
-    void clear(String instanceId, @Nullable Hindrance hindrance) {
+    /** @param reason the one that is over; null for any */
+    void clear(String instanceId, @Nullable StuckReason reason) {
         Entry entry = entries.get(instanceId);
-        if (entry != null && (hindrance == null || entry.hindrance() == hindrance)) {
+        if (entry != null && (reason == null || entry.reason() == reason)) {
             synchronized (this) {
                 if (entries.remove(instanceId, entry)) {
                     uncount(entry);
@@ -119,12 +117,12 @@ final class Hindrances {
     /** The label and the description; empty if nothing is known. */
     String explain(String instanceId) {
         Entry entry = entries.get(instanceId);
-        return entry == null || !entry.isShown() ? "" : entry.hindrance().label() + ": " + entry.description();
+        return entry == null || !entry.isShown() ? "" : entry.reason().label() + ": " + entry.description();
     }
 
     private void uncount(@Nullable Entry entry) {
         if (entry != null && entry.isShown()) {
-            listener.stuckWorkflowsChanged(entry.hindrance().label(), -1);
+            listener.stuckWorkflowsChanged(entry.reason().label(), -1);
         }
     }
 

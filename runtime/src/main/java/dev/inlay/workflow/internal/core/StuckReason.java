@@ -1,9 +1,9 @@
-package dev.inlay.workflow.internal;
+package dev.inlay.workflow.internal.core;
 
 import java.util.Locale;
 
-/** Why a workflow cannot go on. Only the first three make its status STALLED. */
-enum Hindrance {
+/** Why a workflow cannot go on. */
+public enum StuckReason {
     /** The code does not fit the history: it lacks a patch or the version, or takes other steps. */
     MISMATCH,
     /** The code of a workflow class has thrown an exception that does not fail a workflow. */
@@ -15,11 +15,16 @@ enum Hindrance {
     WORKER_CRASHES,
     /** A call of the scheduler, another workflow or another application keeps failing. */
     DELIVERY,
-    /** The workflow, or its guard, cannot be read or written. */
+    /** The workflow, or its recovery reminder, cannot be read or written. */
     STORE;
 
+    /** Whether the reason is recorded in the history, which makes the status STALLED. */
+    public boolean stalls() {
+        return this == MISMATCH || this == CODE_ERROR || this == PAYLOAD_SIZE;
+    }
+
     /** In the gauge and the status. */
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

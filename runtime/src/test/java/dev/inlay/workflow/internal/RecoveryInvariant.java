@@ -4,6 +4,7 @@ import dev.inlay.protocol.internal.workflow.BackendWorkflowStateMetadata;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.scheduler.JobKey;
 import dev.inlay.scheduler.JobTarget;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Obligation;
@@ -16,23 +17,23 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * What the rules of the {@link Guard} are for: if all processes died now, every workflow would go on. A broken rule rarely changes a result,
+ * What the rules of the {@link RecoveryReminder} are for: if all processes died now, every workflow would go on. A broken rule rarely changes a result,
  * because that takes a crash at the right moment, but it breaks this at once.
  */
-record GuardInvariant(Lab lab) {
+record RecoveryInvariant(Lab lab) {
 
     private static final String PREFIX = "lab||dapr.internal.default.lab.workflow||";
     private static final String METADATA = "||metadata";
 
     /** Checks it after each change of the store, and each removal of a reminder. */
     static void watch(Lab lab) {
-        GuardInvariant invariant = new GuardInvariant(lab);
+        RecoveryInvariant invariant = new RecoveryInvariant(lab);
         lab.store.aroundWrite = writer -> invariant.check();
         lab.scheduler.afterRemoval = invariant::check;
         // The late deletion of an earlier guard would hit the one that has its name.
         Set<JobKey> guards = new HashSet<>();
         lab.scheduler.onAdd = job -> {
-            if (Guard.isGuard(job.key().name()) && !guards.add(job.key())) {
+            if (RecoveryReminder.matches(job.key().name()) && !guards.add(job.key())) {
                 lab.failures.add(new AssertionError("the name of a guard is used again: " + job.key()));
             }
         };
@@ -42,7 +43,7 @@ record GuardInvariant(Lab lab) {
         lab.store.values.keySet().stream()
                 .filter(key -> key.startsWith(PREFIX) && key.endsWith(METADATA))
                 .map(key -> key.substring(PREFIX.length(), key.length() - METADATA.length()))
-                .filter(id -> lab.failures.isEmpty() && !hasReminder(id, Guard::isGuard))
+                .filter(id -> lab.failures.isEmpty() && !hasReminder(id, RecoveryReminder::matches))
                 .map(this::stored)
                 .forEach(this::checkUnguarded);
     }

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.Job;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the {@link Guard} that matter only in interleavings that the simulation rarely reaches. */
-class GuardRuleTests {
+/** The rules of the {@link RecoveryReminder} that matter only in interleavings that the simulation rarely reaches. */
+class RecoveryRuleTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -20,8 +21,8 @@ class GuardRuleTests {
     /** Follows another table, by which it hosts the workflow, too. */
     private final LabInstance rival = lab.instances.get(1 - ownerNumber);
 
-    GuardRuleTests() {
-        GuardInvariant.watch(lab);
+    RecoveryRuleTests() {
+        RecoveryInvariant.watch(lab);
         lab.workflows.put("order", flow -> {
             int first = flow.activity("slow", flow.event("go"));
             return flow.input().isEmpty() ? flow.join(first) : flow.call("slow", flow.event("more"));
@@ -41,7 +42,7 @@ class GuardRuleTests {
 
     private List<Job> guards() {
         return lab.scheduler.jobs.values().stream()
-                .filter(job -> Guard.isGuard(job.key().name()))
+                .filter(job -> RecoveryReminder.matches(job.key().name()))
                 .toList();
     }
 

@@ -13,28 +13,30 @@ import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
-import java.util.Objects;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** Fulfils obligations, with one attempt each. Thread-safe. */
-final class Effects {
+final class ObligationExecutor {
 
     private final AppIdentity self;
     private final WorkflowSettings settings;
     private final Reminders reminders;
     private final Messenger messenger;
     private final LocalActivities activities;
+    private final ActivityLeases leases;
     private final Workers workers;
     private final TimeSource time;
 
-    Effects(
+    ObligationExecutor(
             AppIdentity self,
             WorkflowSettings settings,
             Reminders reminders,
             Messenger messenger,
             LocalActivities activities,
+            ActivityLeases leases,
             Workers workers,
             TimeSource time) {
         this.workers = workers;
@@ -43,20 +45,16 @@ final class Effects {
         this.reminders = reminders;
         this.messenger = messenger;
         this.activities = activities;
+        this.leases = leases;
         this.time = time;
-    }
-
-    /** False if the settings ask for nothing. */
-    boolean isNeeded(Obligation obligation) {
-        return obligation.kind() != Obligation.Kind.SCHEDULE_PURGE || retention(obligation.event()) != null;
     }
 
     boolean hasRetention() {
         return !settings.retention().isEmpty();
     }
 
-    /** Null if a workflow with this end is kept for good. */
-    @Nullable Duration retention(HistoryEvent end) {
+    /** When a workflow with this end is purged; empty if it is kept for good. */
+    Optional<Instant> expiry(HistoryEvent end) {
         String field =
                 switch (end.getExecutionCompleted().getWorkflowStatus()) {
                     case ORCHESTRATION_STATUS_COMPLETED -> "completed";
@@ -64,11 +62,13 @@ final class Effects {
                     case ORCHESTRATION_STATUS_TERMINATED -> "terminated";
                     default -> WorkflowSettings.ANY_END;
                 };
-        return settings.retention().getOrDefault(field, settings.retention().get(WorkflowSettings.ANY_END));
+        Duration kept =
+                settings.retention().getOrDefault(field, settings.retention().get(WorkflowSettings.ANY_END));
+        return Optional.ofNullable(kept).map(Events.instant(end.getTimestamp())::plus);
     }
 
     /**
-     * Completes when the obligation is no longer owed.
+     * Completes when the obligation is fulfilled.
      *
      * @param limit is applied to calls, but not to an activity that runs here
      * @return the result of a task that cannot begin
@@ -96,7 +96,7 @@ final class Effects {
     }
 
     private boolean runsHere(Obligation activity) {
-        return !settings.writesDaprReminders()
+        return settings.commitOrder().dispatchesOnlyCommittedTasks()
                 && messenger.isOwn(activity.appId())
                 && (activities.hasFreeSlot() || !reminders.areShared() || waitsForAdmission(activity));
     }
@@ -125,9 +125,7 @@ final class Effects {
                         run.start().getParentInstance().getWorkflowInstance().getInstanceId(),
                         obligation.resultForParent(self.appId()));
             case SCHEDULE_PURGE ->
-                reminders.schedulePurge(
-                        run.instanceId(),
-                        Events.instant(event.getTimestamp()).plus(Objects.requireNonNull(retention(event))));
+                reminders.schedulePurge(run.instanceId(), expiry(event).orElseThrow());
         };
     }
 
@@ -150,7 +148,7 @@ final class Effects {
      *
      * @param calls limits the calls of the scheduler
      */
-    Mono<Boolean> isUnfulfilled(Obligation obligation, ActivityReports reports, Limiter calls) {
+    Mono<Boolean> isUnfulfilled(Obligation obligation, long activatedNanos, Limiter calls) {
         if (obligation.kind() != Obligation.Kind.RUN_ACTIVITY || !messenger.isOwn(obligation.appId())) {
             return Mono.just(true);
         }
@@ -162,7 +160,7 @@ final class Effects {
         return calls.run(0, Mono.defer(() -> reminders.hasActivity(obligation.run(), obligation.event())))
                 .flatMap(hasReminder -> hasReminder
                         ? Mono.just(false)
-                        : reports.silence(activity)
+                        : leases.awaitRelease(activity, activatedNanos)
                                 .then(workers.beforeRepeating(activity))
                                 .thenReturn(true));
     }

@@ -1,0 +1,153 @@
+package dev.inlay.workflow.internal;
+
+import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.concurrent.Limiter;
+import dev.inlay.internal.concurrent.QueueLimit;
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.activation.Command;
+import dev.inlay.workflow.internal.activation.RecoveryReminder;
+import dev.inlay.workflow.internal.activation.Request;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.StuckReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** Retries the obligations of one activation with exponential back-off, and reports those that keep failing. Thread-safe. */
+final class ObligationRetries {
+
+    /** So a large fan-out does not flood scheduler and other instances. */
+    private static final int MAX_CALLS = 32;
+
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5), 2);
+
+    /** Earlier failures are usual while actors move. */
+    private static final int ATTEMPTS_UNTIL_WARNING = 5;
+
+    private static final Duration SLOW_CALL = Duration.ofSeconds(30);
+
+    private final ObligationExecutor executor;
+    private final StuckWorkflows stuck;
+    private final Function<Request, Mono<Void>> workflow;
+    private final TimeSource time;
+    private final long activatedNanos;
+    private final Limiter calls;
+    private final Map<Long, Loop> loops = new ConcurrentHashMap<>();
+
+    private static final class Loop {
+        final Sinks.Empty<Void> ended = Sinks.empty();
+        final Sinks.Empty<Void> withdrawn = Sinks.empty();
+        volatile Instant deadline = Instant.MAX;
+    }
+
+    /** @param workflow gets the results of tasks that cannot begin */
+    ObligationRetries(
+            ObligationExecutor executor,
+            StuckWorkflows stuck,
+            Function<Request, Mono<Void>> workflow,
+            TimeSource time) {
+        this.executor = executor;
+        this.stuck = stuck;
+        this.workflow = workflow;
+        this.time = time;
+        this.activatedNanos = time.nanoTime();
+        this.calls = new Limiter("the calls of a workflow", MAX_CALLS, QueueLimit.STANDARD, time.detachedScheduler());
+    }
+
+    void fulfil(Command.Fulfil command, Runnable onEnd) {
+        Obligation obligation = command.obligation();
+        Run run = obligation.run();
+        Loop loop = new Loop();
+        loops.put(command.id(), loop);
+        BooleanSupplier isWanted = () -> time.now().isBefore(loop.deadline);
+        Mono<Void> attempt = Mono.defer(
+                        () -> executor.fulfil(obligation, call -> calls.run(0, watched(obligation, call))))
+                .map(result -> new Request.Event(new Arrival(result, run.generation(), run.executionId())))
+                .flatMap(workflow);
+        Mono<Void> work = command.isRecovered()
+                ? Mono.defer(() -> executor.isUnfulfilled(obligation, activatedNanos, calls))
+                        .takeUntilOther(loop.withdrawn.asMono())
+                        .flatMap(isUnfulfilled -> isUnfulfilled && isWanted.getAsBoolean() ? attempt : Mono.empty())
+                : attempt;
+        Loop earlier = loops.get(command.after());
+        retried(earlier == null ? work : earlier.ended.asMono().then(work), obligation, isWanted)
+                .onErrorComplete()
+                .subscribe(null, null, () -> {
+                    loops.remove(command.id());
+                    loop.ended.tryEmitEmpty();
+                    onEnd.run();
+                });
+    }
+
+    /** An attempt that has begun goes on, so that the next obligation of its subject follows it. One call at a time. */
+    void withdraw(Command.Withdraw command) {
+        Loop loop = loops.get(command.id());
+        if (loop != null && command.grace().isZero()) {
+            loop.deadline = Instant.MIN;
+            loop.withdrawn.tryEmitEmpty();
+        } else if (loop != null && loop.deadline.equals(Instant.MAX)) {
+            loop.deadline = time.now().plus(command.grace());
+        }
+    }
+
+    /** Retries until all are fulfilled, or the subscription is cancelled. Returns the results of the tasks that cannot begin. */
+    Mono<List<HistoryEvent>> dispatch(List<Obligation> obligations) {
+        return Flux.fromIterable(obligations)
+                .flatMap(
+                        each -> retried(
+                                Mono.defer(() -> executor.fulfil(each, call -> watched(each, call))), each, () -> true),
+                        MAX_CALLS)
+                .collectList();
+    }
+
+    /** A call can also wait without failing, as for a host of its actor. */
+    private Mono<Void> watched(Obligation obligation, Mono<Void> call) {
+        // Often enough to renew the report.
+        Mono<Void> watchdog = Flux.interval(SLOW_CALL, RecoveryReminder.DELAY, time.scheduler())
+                .doOnNext(tick -> report(obligation, new TimeoutException("there is no answer")))
+                .then();
+        return Mono.firstWithSignal(call, watchdog);
+    }
+
+    /** @param isWanted is asked after each failure, and before the next attempt */
+    private <T> Mono<T> retried(Mono<T> work, Obligation obligation, BooleanSupplier isWanted) {
+        AtomicInteger failures = new AtomicInteger();
+        return work.doOnError(error -> {
+                    if (isWanted.getAsBoolean() && failures.incrementAndGet() >= ATTEMPTS_UNTIL_WARNING) {
+                        report(obligation, error);
+                    }
+                })
+                .retryWhen(BackoffRetry.of(BACKOFF, error -> isWanted.getAsBoolean(), time))
+                .doOnSuccess(result -> {
+                    if (failures.get() >= ATTEMPTS_UNTIL_WARNING) {
+                        stuck.clear(obligation.run().instanceId(), StuckReason.DELIVERY);
+                    }
+                });
+    }
+
+    private void report(Obligation obligation, Throwable failure) {
+        String id = obligation.run().instanceId();
+        if (failure instanceof StuckException known) {
+            stuck.report(id, known);
+            return;
+        }
+        String what = obligation.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (obligation.appId().isEmpty() ? "" : " in the application '" + obligation.appId() + "'");
+        stuck.report(id, StuckReason.DELIVERY, "it keeps trying to " + what + ": " + ErrorMessages.of(failure));
+    }
+}

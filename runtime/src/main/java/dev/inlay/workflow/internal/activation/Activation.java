@@ -1,0 +1,334 @@
+package dev.inlay.workflow.internal.activation;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.activation.Command.Action;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.Step;
+import dev.inlay.workflow.internal.core.StopRules;
+import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.search.Rows;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One activation of a workflow, as a state machine: the same inputs always give the same commands. Not thread-safe.
+ *
+ * <p>The crash protocol keeps one invariant: while a stored workflow has due events in its inbox, an unfulfilled obligation or an outdated
+ * row in the index, the scheduler has a {@link RecoveryReminder} for it. The comments below refer to its rules:
+ *
+ * <ol>
+ *   <li>The activation's own reminder exists before a write that leaves such work. Its name is never used again.
+ *   <li>A sender is acknowledged only after the write. A reply without a write follows a read, because an activation that has been
+ *       replaced would otherwise drop a result that its successor waits for.
+ *   <li>The reminder is deleted only when no work is pending. If it fires earlier, it is acknowledged when the next one exists.
+ *   <li>The reminder of another activation is acknowledged only after a write that fences that activation. This one then repeats all
+ *       obligations of the history, under its own reminder.
+ *   <li>Any failure closes the activation and leaves the reminder, because the outcome of a failed write is unknown.
+ * </ol>
+ */
+public final class Activation {
+
+    /** @param expiry gives the time of the purge for the event that has ended a workflow; empty if the workflow is kept */
+    public record Settings(Step.Rules rules, CommitOrder order, Function<HistoryEvent, Optional<Instant>> expiry) {
+        List<Obligation> needed(List<Obligation> all) {
+            return all.stream()
+                    .filter(each -> each.kind() != Obligation.Kind.SCHEDULE_PURGE
+                            || expiry.apply(each.event()).isPresent())
+                    .toList();
+        }
+    }
+
+    /** After it has expired, senders no longer wait for the step: their events go to the inbox. */
+    private enum InboxFlushTimer {
+        STOPPED,
+        RUNNING,
+        EXPIRED
+    }
+
+    private enum IndexRow {
+        NONE,
+        CURRENT,
+        OUTDATED
+    }
+
+    private final ActivationContext context;
+    private final RecoveryReminder reminder;
+    private final Mailbox mailbox;
+    private final StepLifecycle steps;
+    private final PendingObligations obligations;
+    private RequestRules requests;
+    private State state = new State.Unloaded();
+    private InboxFlushTimer flushTimer = InboxFlushTimer.STOPPED;
+    private IndexRow indexRow = IndexRow.NONE;
+
+    /** A reminder of daprd has found nothing to do, and nothing was committed since. */
+    private boolean isSpuriousWakeup;
+
+    /** @param activationId never occurs again */
+    public Activation(String instanceId, String activationId, Settings settings) {
+        this.context = new ActivationContext(settings, new Instance(instanceId));
+        this.reminder = new RecoveryReminder(context, activationId);
+        this.mailbox = new Mailbox(context);
+        this.steps = new StepLifecycle(context, mailbox);
+        this.obligations = new PendingObligations(context);
+        this.requests = new RequestRules(context, mailbox, steps, obligations);
+    }
+
+    /** The stored workflow that the commands refer to. The caller must not change it. */
+    public Instance instance() {
+        return context.instance;
+    }
+
+    /** Takes all transitions that the input allows. After an exception, the next input must be {@link Input.Failed}. */
+    public List<Command> on(Input input, Instant now) {
+        context.now = now;
+        if (input instanceof Input.MailboxMessage message) {
+            mailbox.add(message);
+        } else if (!(state instanceof State.Closed)) {
+            apply(input);
+        }
+        if (state instanceof State.Unloaded && mailbox.hasUnread()) {
+            enter(new State.Loading());
+        }
+        while (state instanceof State.Ready && mailbox.hasUnread()) {
+            Request request = mailbox.next();
+            enter(request instanceof Request.Wake wake ? wake(wake) : armed(requests.stateFor(request, flushes())));
+        }
+        if (state instanceof State.Ready) {
+            enter(armed(nextStoreCall()));
+        }
+        if (state instanceof State.Ready) {
+            idle();
+        } else if (state instanceof State.Closed closed) {
+            mailbox.refuseAll(closed.refusal());
+        }
+        List<Command> commands = List.copyOf(context.commands);
+        context.commands.clear();
+        return commands;
+    }
+
+    private void apply(Input input) {
+        if (input instanceof Input.Loaded loaded) {
+            context.instance = loaded.instance();
+            indexRow = loaded.isIndexed() ? IndexRow.CURRENT : IndexRow.NONE;
+            steps.loaded(loaded.instance());
+            instanceChanged();
+            enter(State.READY);
+        } else if (input instanceof Input.Failed failed) {
+            enter(new State.Closed(failed.refusal())); // Rule 5.
+        } else if (input instanceof Input.OfStep ofStep) {
+            steps.on(ofStep);
+        } else if (input instanceof Input.ObligationEnded ended) {
+            obligations.remove(ended.command());
+            if (instance().hasEnded()) {
+                mailbox.rereadHeld();
+            }
+        } else {
+            switch ((Input.Signal) input) {
+                case REMINDER_CREATED -> {
+                    reminder.created();
+                    enter(((State.Arming) state).next());
+                }
+                case STORE_SUCCEEDED -> {
+                    enter(afterStoreCall());
+                    mailbox.replyToCurrent(null);
+                }
+                case INDEX_UPDATED -> indexRow = IndexRow.CURRENT;
+                case FLUSH_TIMER_FIRED -> {
+                    setFlushTimer(hasWaiting() ? InboxFlushTimer.EXPIRED : InboxFlushTimer.STOPPED);
+                    mailbox.rereadHeld();
+                }
+                case WORKER_CONNECTED -> steps.unblock();
+                case CALLS_ENDED -> {}
+                case DEACTIVATED -> {
+                    if (steps.isInboxDue() && !instance().isBlocked()) {
+                        reminder.handOver();
+                    }
+                    enter(new State.Closed(Refusal.RETRY.exception()));
+                }
+            }
+        }
+    }
+
+    /** The only place that changes the state, or calls the store. */
+    private void enter(State next) {
+        state = next;
+        if (next instanceof State.Ready) {
+            mailbox.replyToCurrent(null);
+        } else if (next instanceof State.Loading) {
+            callStore(new Command.Load());
+        } else if (next instanceof State.Committing committing) {
+            callStore(committing.write());
+        } else if (next instanceof State.Verifying verifying) {
+            callStore(new Command.Verify(verifying.lostTimer()));
+        } else if (next instanceof State.TakingOver takeover) {
+            callStore(new Command.Fence(takeover.isRecovery()));
+        } else if (next instanceof State.Purging purging) {
+            obligations.withdrawAll();
+            callStore(new Command.Purge(purging.isByRetention(), reminder.name()));
+        } else if (next instanceof State.Closed) {
+            obligations.withdrawAll();
+            context.emit(Action.CLOSE);
+        }
+    }
+
+    private void callStore(Command call) {
+        mailbox.storeCallBegins();
+        context.emit(call);
+    }
+
+    /** Rule 1. */
+    private State armed(State next) {
+        return leavesWork(next) ? reminder.before(next) : next;
+    }
+
+    private boolean leavesWork(State next) {
+        if (next instanceof State.Committing committing) {
+            Commit commit = committing.write().commit();
+            return !commit.inbox().isEmpty() || needRecovery(committing.obligations()) || changesIndex(commit);
+        } else if (next instanceof State.Verifying verifying) {
+            return needRecovery(verifying.obligations());
+        } else if (next instanceof State.TakingOver takeover) {
+            return needRecovery(takeover.obligations()) || (takeover.isRecovery() && indexRow != IndexRow.NONE);
+        }
+        return next instanceof State.Purging && indexRow != IndexRow.NONE;
+    }
+
+    private static boolean needRecovery(List<Obligation> all) {
+        return all.stream().anyMatch(Obligation::needsRecovery);
+    }
+
+    private boolean changesIndex(Commit commit) {
+        return indexRow != IndexRow.NONE && Rows.isChangedBy(instance(), commit);
+    }
+
+    private boolean hasPendingWork() {
+        return obligations.needRecovery() || indexRow == IndexRow.OUTDATED || steps.isInboxDue();
+    }
+
+    /** Rules 3 and 4. The reminder that has fired is acknowledged on the return to {@link State.Ready}. */
+    private State wake(Request.Wake wake) {
+        String name = wake.reminder();
+        reminder.fired(name);
+        steps.reminderFired(name);
+        isSpuriousWakeup = !RecoveryReminder.matches(name) && instance().inbox().isEmpty();
+        State next = reminder.isOwn(name) ? State.READY : takeOver(name);
+        if (!hasPendingWork() && !leavesWork(next)) {
+            return next;
+        }
+        // The reminder also retries a step that cannot run, and keeps it reported as stuck.
+        return reminder.renewBefore(next, wake.hasBacklog() && !steps.isInboxDue());
+    }
+
+    private State takeOver(String name) {
+        if (RecoveryReminder.matches(name)) {
+            return new State.TakingOver(true, obligations.ofHistory());
+        }
+        // daprd leaves no obligations. But its reminder for a start may be early, so the run gets its own.
+        List<HistoryEvent> events =
+                name.startsWith(Run.START_REMINDER) ? instance().inbox() : List.of();
+        return new State.TakingOver(false, steps.startTimer(events, instance().generation()));
+    }
+
+    private State nextStoreCall() {
+        if (flushes()) {
+            mailbox.refuseHeld();
+        }
+        State next = steps.advance(flushes());
+        return next instanceof State.Ready && mailbox.hasUnverified() ? new State.Verifying(null, List.of()) : next;
+    }
+
+    /** Rule 2: what had to wait for the store. */
+    private State afterStoreCall() {
+        if (state instanceof State.Committing committing) {
+            List<Obligation> deletions = committed(committing.write().commit());
+            obligations.begin(committing.obligations(), false);
+            obligations.begin(deletions, false);
+            mailbox.committed(committing.events());
+        } else if (state instanceof State.Verifying verifying) {
+            obligations.begin(verifying.obligations(), true);
+        } else if (state instanceof State.TakingOver takeover) {
+            obligations.begin(takeover.obligations(), true);
+            if (takeover.isRecovery() && indexRow != IndexRow.NONE) {
+                updateIndex(Action.REPAIR_INDEX_ROW);
+            }
+        } else if (state instanceof State.Purging) {
+            context.emit(new Command.ClearStuck(null));
+            return new State.Closed(Refusal.RETRY.exception());
+        }
+        return State.READY;
+    }
+
+    /** Returns the deletions of obsolete timers. */
+    private List<Obligation> committed(Commit commit) {
+        if (changesIndex(commit)) {
+            updateIndex(instance().run() == null ? Action.INSERT_INDEX_ROW : Action.UPDATE_INDEX_ROW);
+        }
+        boolean mayStop = StopRules.mayStop(instance(), commit);
+        List<Obligation> deletions = obligations.apply(commit);
+        boolean hasProgressed = !commit.appended().isEmpty() && !instance().isBlocked();
+        context.emit(new Command.ClearStuck(hasProgressed ? null : StuckReason.STORE));
+        instanceChanged();
+        if (mayStop) {
+            context.emit(Action.STOP_UNWANTED_ATTEMPTS);
+        }
+        if (!steps.isActive()) {
+            setFlushTimer(InboxFlushTimer.STOPPED);
+        }
+        isSpuriousWakeup = false;
+        return deletions;
+    }
+
+    private void updateIndex(Action update) {
+        indexRow = IndexRow.OUTDATED;
+        context.emit(update);
+    }
+
+    private void instanceChanged() {
+        requests = new RequestRules(context, mailbox, steps, obligations);
+        context.emit(Action.PUBLISH_STATUS);
+    }
+
+    /** Nothing can be done until the next input. */
+    private void idle() {
+        if (hasWaiting()) {
+            setFlushTimer(InboxFlushTimer.RUNNING);
+        } else if (!(flushes() && steps.isActive())) {
+            setFlushTimer(InboxFlushTimer.STOPPED);
+        }
+        if (steps.isActive() || hasPendingWork()) {
+            return;
+        }
+        // Rule 3. The result of a task that runs elsewhere will soon need the reminder again, so it is left to expire.
+        if (reminder.name() != null
+                && (instance().hasEnded()
+                        || instance().history().openTasks().allMatch(HistoryEvent::hasTimerCreated))) {
+            reminder.delete();
+        }
+        boolean expectsNothing = instance().hasEnded() || !instance().exists() || isSpuriousWakeup;
+        if (expectsNothing && obligations.isEmpty() && !mailbox.hasWaiting()) {
+            context.emit(Action.CLOSE_IF_UNUSED);
+        }
+    }
+
+    private boolean hasWaiting() {
+        return mailbox.hasWaiting() || steps.delaysStatus();
+    }
+
+    private boolean flushes() {
+        return flushTimer == InboxFlushTimer.EXPIRED;
+    }
+
+    private void setFlushTimer(InboxFlushTimer next) {
+        if (next != flushTimer) {
+            flushTimer = next;
+            context.emit(next == InboxFlushTimer.RUNNING ? Action.START_FLUSH_TIMER : Action.CANCEL_FLUSH_TIMER);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.inlay.workflow.internal.activation;
+
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Step;
+
+/** Whether the obligations of a step follow its commit or precede it, and what depends on that. */
+public enum CommitOrder {
+
+    /** Code, commit, obligations: one write for each step. Only an instance of Inlay can recover the obligations. */
+    COMMIT_FIRST {
+        @Override
+        boolean mustStoreEvents(Mailbox mailbox) {
+            return false;
+        }
+
+        @Override
+        boolean precedesCommit(Obligation obligation, Commit commit) {
+            return false;
+        }
+
+        /** An event that is not stored can still be refused. */
+        @Override
+        boolean isOutdated(Step step, Instance instance, Mailbox mailbox) {
+            return step.misses(instance.inbox());
+        }
+
+        @Override
+        public boolean dispatchesOnlyCommittedTasks() {
+            return true;
+        }
+    },
+
+    /** Inbox, code, obligations, commit: the order of daprd, which can therefore take over at any point. */
+    DISPATCH_FIRST {
+        @Override
+        boolean mustStoreEvents(Mailbox mailbox) {
+            return mailbox.hasAccepted();
+        }
+
+        /** If only some overwritten events were stored, the repeated step would give its tasks other ids. */
+        @Override
+        boolean precedesCommit(Obligation obligation, Commit commit) {
+            return obligation.needsRecovery() && commit.replaced().isEmpty();
+        }
+
+        /** The accepted events will be stored during the dispatch, when it is too late to repeat the step. */
+        @Override
+        boolean isOutdated(Step step, Instance instance, Mailbox mailbox) {
+            return step.misses(mailbox.acceptedAfter(instance.inbox()));
+        }
+
+        @Override
+        public boolean dispatchesOnlyCommittedTasks() {
+            return false;
+        }
+    };
+
+    /** Whether there are accepted events that the code may see only when they are in the inbox. */
+    abstract boolean mustStoreEvents(Mailbox mailbox);
+
+    abstract boolean precedesCommit(Obligation obligation, Commit commit);
+
+    /** Whether a decided step must be taken again, with the events that have come since it began. */
+    abstract boolean isOutdated(Step step, Instance instance, Mailbox mailbox);
+
+    /** If so, the history has every task that has begun. Otherwise only its reminder records a task, under the name that daprd uses. */
+    public abstract boolean dispatchesOnlyCommittedTasks();
+}

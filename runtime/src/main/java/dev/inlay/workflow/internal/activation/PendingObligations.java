@@ -1,0 +1,157 @@
+package dev.inlay.workflow.internal.activation;
+
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Obligation.Kind;
+import dev.inlay.workflow.internal.core.Obligations;
+import dev.inlay.workflow.internal.core.Run;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The obligations that an activation has begun to fulfil, until they have ended. */
+final class PendingObligations {
+
+    /** A parent need not wait for its child, so the start of one is retried for so long after the end of the parent's run. */
+    private static final Duration CHILD_GRACE = Duration.ofMinutes(1);
+
+    private final ActivationContext context;
+
+    /** The last one of each subject. */
+    private final Map<Obligation.Subject, Command.Fulfil> pending = new LinkedHashMap<>();
+
+    private long lastId;
+    private int needingRecovery;
+
+    /** Whether this activation has begun to tell the parent and the children of the workflow's end. */
+    private boolean announcesEnd;
+
+    PendingObligations(ActivationContext context) {
+        this.context = context;
+    }
+
+    boolean isEmpty() {
+        return pending.isEmpty();
+    }
+
+    boolean needRecovery() {
+        return needingRecovery > 0;
+    }
+
+    /** All that an earlier activation may have left unfulfilled. */
+    List<Obligation> ofHistory() {
+        return context.settings.needed(Obligations.all(context.instance));
+    }
+
+    void begin(List<Obligation> obligations, boolean areRecovered) {
+        for (Obligation obligation : obligations) {
+            Command.Fulfil earlier = pending.get(obligation.subject());
+            if (earlier != null && earlier.obligation().kind() == obligation.kind()) {
+                continue;
+            } else if (earlier != null) {
+                withdraw(earlier);
+                remove(earlier);
+            }
+            Command.Fulfil command =
+                    new Command.Fulfil(++lastId, obligation, areRecovered, earlier == null ? 0 : earlier.id());
+            pending.put(obligation.subject(), command);
+            needingRecovery += obligation.needsRecovery() ? 1 : 0;
+            context.emit(command);
+        }
+    }
+
+    void remove(Command.Fulfil command) {
+        if (pending.remove(command.obligation().subject(), command)
+                && command.obligation().needsRecovery()) {
+            needingRecovery--;
+        }
+    }
+
+    /** Tells the parent and the children that the workflow has ended, and returns whether they all know it. */
+    boolean announceEnd() {
+        if (!announcesEnd) {
+            // The recovery reminder of the activation that has committed the end covers these.
+            announcesEnd = true;
+            begin(
+                    ofHistory().stream()
+                            .filter(PendingObligations::isAnnouncement)
+                            .toList(),
+                    true);
+        }
+        return pending.values().stream().noneMatch(each -> isAnnouncement(each.obligation()));
+    }
+
+    private static boolean isAnnouncement(Obligation obligation) {
+        return obligation.kind() == Kind.TELL_PARENT || obligation.kind() == Kind.TERMINATE_CHILD;
+    }
+
+    /** Applies a written commit to the instance, and withdraws what it has made needless. Returns the deletions of obsolete timers. */
+    List<Obligation> apply(Commit commit) {
+        Instance instance = context.instance;
+        Run before = instance.run();
+        List<Obligation> deletions = new ArrayList<>();
+        boolean isNewRun = commit.generation() != instance.generation();
+        // Under daprd's names, the deletion would hit a timer of the next run.
+        if (before != null
+                && isNewRun
+                && !instance.hasEnded()
+                && context.settings.order().dispatchesOnlyCommittedTasks()) {
+            instance.history()
+                    .openTasks()
+                    .filter(HistoryEvent::hasTimerCreated)
+                    .forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, before, timer)));
+        }
+        // The results that stay in the inbox were seen when they came.
+        Stream<HistoryEvent> stored = commit.inbox().stream().skip(instance.keptOfInbox(commit));
+        List<HistoryEvent> obsolete = instance.apply(commit);
+        Run run = instance.run();
+        if (run != null) {
+            obsolete.forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, run, timer)));
+            Stream.concat(commit.appended().stream(), stored).forEach(each -> withdraw(run, Events.resolvedTask(each)));
+            commit.replaced().values().stream()
+                    .filter(HistoryEvent::hasInlayRetry)
+                    .forEach(retry -> withdraw(run, retry.getInlayRetry().getReplacedTask()));
+        }
+        if (isNewRun || instance.hasEnded()) {
+            List.copyOf(pending.values()).forEach(this::withdrawAfterRun);
+        }
+        announcesEnd = instance.hasEnded() && !commit.appended().isEmpty();
+        return deletions;
+    }
+
+    /** What is under way goes on, but the workflow does not wait for its activities. */
+    private void withdrawAfterRun(Command.Fulfil command) {
+        switch (command.obligation().kind()) {
+            case START_CHILD -> context.emit(new Command.Withdraw(command.id(), CHILD_GRACE));
+            case CREATE_TIMER -> withdraw(command);
+            case RUN_ACTIVITY -> {
+                withdraw(command);
+                remove(command);
+            }
+            default -> {}
+        }
+    }
+
+    void withdrawAll() {
+        pending.values().forEach(this::withdraw);
+    }
+
+    private void withdraw(Run run, @Nullable Integer task) {
+        if (task != null) {
+            withdraw(pending.get(new Obligation.Subject(run.executionId(), run.generation(), task)));
+        }
+    }
+
+    private void withdraw(Command.@Nullable Fulfil command) {
+        if (command != null) {
+            context.emit(new Command.Withdraw(command.id(), Duration.ZERO));
+        }
+    }
+}

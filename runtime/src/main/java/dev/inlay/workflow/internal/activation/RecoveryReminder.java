@@ -1,0 +1,98 @@
+package dev.inlay.workflow.internal.activation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** The reminder that makes a later activation take over what this one leaves pending. {@link Activation} lists the rules. */
+public final class RecoveryReminder {
+
+    /** Of a reminder that replaces one that has fired. */
+    public static final Duration DELAY = Duration.ofSeconds(10);
+
+    /** Most steps and activities end within this time, and after a crash somebody may be waiting for them. */
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(3);
+
+    private static final Duration HAND_OVER_DELAY = Duration.ofSeconds(1);
+    private static final int SPREAD_SECONDS = 60;
+
+    /** daprd runs the inbox for a name that begins with {@code new-event}. */
+    private static final String PREFIX = "new-event-guard-";
+
+    private final ActivationContext context;
+    private final String ownPrefix;
+    private int created;
+    private @Nullable String name;
+
+    RecoveryReminder(ActivationContext context, String activationId) {
+        this.context = context;
+        this.ownPrefix = PREFIX + activationId + "-";
+    }
+
+    /** Whether this is the name of a recovery reminder of any activation. */
+    public static boolean matches(String reminder) {
+        return reminder.startsWith(PREFIX);
+    }
+
+    boolean isOwn(String reminder) {
+        return reminder.startsWith(ownPrefix);
+    }
+
+    /** Returns the state that leads to the next one with a reminder in place. */
+    State before(State next) {
+        return arm(next, context.now.plus(FIRST_DELAY));
+    }
+
+    /** The same after a reminder has fired. Each renewal costs the scheduler two writes, so a backlog renews once a minute. */
+    State renewBefore(State next, boolean isInBacklog) {
+        return arm(next, isInBacklog ? spreadAfter(DELAY) : context.now.plus(DELAY));
+    }
+
+    private State arm(State next, Instant due) {
+        if (name != null) {
+            return next;
+        }
+        create(due);
+        return new State.Arming(next);
+    }
+
+    /** Spreads a burst of workflows evenly over a minute. The reminders of one second share the scheduler's claims and commits. */
+    private Instant spreadAfter(Duration delay) {
+        // The hash codes of numbered ids would leave some seconds empty.
+        int own = new SplittableRandom(context.instance.id().hashCode()).nextInt(SPREAD_SECONDS);
+        long first = context.now.plus(delay).getEpochSecond() + 1;
+        return Instant.ofEpochSecond(first + Math.floorMod(own - first, SPREAD_SECONDS));
+    }
+
+    /** Lets the next activation begin before the current reminder is due. */
+    void handOver() {
+        create(context.now.plus(HAND_OVER_DELAY));
+    }
+
+    private void create(Instant due) {
+        context.emit(new Command.CreateReminder(ownPrefix + ++created, due));
+    }
+
+    void created() {
+        name = ownPrefix + created;
+    }
+
+    void fired(String reminder) {
+        if (reminder.equals(name)) {
+            name = null;
+        }
+    }
+
+    /** Null if there is no reminder. */
+    @Nullable String name() {
+        return name;
+    }
+
+    void delete() {
+        if (name != null) {
+            context.emit(new Command.DeleteReminder(name));
+            name = null;
+        }
+    }
+}

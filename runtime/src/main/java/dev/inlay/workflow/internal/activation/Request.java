@@ -1,0 +1,52 @@
+package dev.inlay.workflow.internal.activation;
+
+import dev.inlay.protocol.internal.workflow.AttemptIds;
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.StopReason;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.StopRules;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a caller or a reminder asks of a workflow. The sender repeats it until it is acknowledged, or refused for good. */
+public sealed interface Request {
+
+    /** @param start begins a run for the event if none is open */
+    record Event(Arrival arrival, @Nullable HistoryEvent start) implements Request {
+        public Event(Arrival arrival) {
+            this(arrival, null);
+        }
+    }
+
+    /** @param executionId of the run that has failed */
+    record Retry(String executionId) implements Request {}
+
+    /**
+     * A reminder without an event has fired. The acknowledgement deletes it.
+     *
+     * @param hasBacklog whether thousands of workflows wait for their activities in this instance
+     */
+    record Wake(String reminder, boolean hasBacklog) implements Request {}
+
+    /**
+     * @param force also if the workflow has not ended
+     * @param isWithParent whether the parent is purged too, and so needs no result
+     */
+    record Purge(boolean force, boolean isWithParent, boolean isByRetention) implements Request {}
+
+    /** Is acknowledged if the workflow has the result of this task, and refused otherwise. */
+    record Inquiry(HistoryEvent task, long generation) implements Request {}
+
+    /** Is acknowledged when the state is recent enough to say which of the attempts must stop. */
+    record StopCheck(AttemptIds attempts) implements Request {
+        public List<StopReason> reasonsIn(Instance instance) {
+            return attempts.getAttemptsList().stream()
+                    .map(each -> StopRules.reasonFor(each, instance))
+                    .toList();
+        }
+    }
+
+    record Fork(BackendWorkflowState state) implements Request {}
+}

@@ -1,0 +1,174 @@
+package dev.inlay.workflow.internal.activation;
+
+import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.StopReason;
+import dev.inlay.workflow.internal.core.Admission;
+import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Instance;
+import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.Obligations;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Rerun;
+import dev.inlay.workflow.internal.core.Restart;
+import dev.inlay.workflow.internal.core.RetryPlan;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.WorkflowException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the state that the current message of the mailbox needs. {@link Activation} applies the crash protocol to that choice. */
+final class RequestRules {
+
+    /** How far the clock of the scheduler may be ahead, before a purge is scheduled again. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
+    private final ActivationContext context;
+    private final Instance instance;
+    private final Admission admission;
+    private final Mailbox mailbox;
+    private final StepLifecycle steps;
+    private final PendingObligations obligations;
+
+    /** The rules are valid until the next commit. */
+    RequestRules(ActivationContext context, Mailbox mailbox, StepLifecycle steps, PendingObligations obligations) {
+        this.context = context;
+        this.instance = context.instance;
+        this.admission = new Admission(instance, context.settings.rules().maxBytes());
+        this.mailbox = mailbox;
+        this.steps = steps;
+        this.obligations = obligations;
+    }
+
+    /** @param flushes whether the held messages have waited long enough */
+    State stateFor(Request request, boolean flushes) {
+        try {
+            if (request instanceof Request.Event event) {
+                return admit(event.arrival(), event.start());
+            } else if (request instanceof Request.Retry retry) {
+                return retry(retry.executionId());
+            } else if (request instanceof Request.Purge purge) {
+                return purge(purge, flushes);
+            } else if (request instanceof Request.Fork fork) {
+                return fork(fork.state());
+            } else if (request instanceof Request.Inquiry inquiry) {
+                boolean hasResult = instance.hasResultOf(inquiry.task(), inquiry.generation());
+                return mailbox.replyVerified(hasResult ? null : Refusal.NOT_COMPLETED.exception());
+            }
+            // An outdated state does no harm as long as it stops nothing.
+            List<StopReason> reasons = ((Request.StopCheck) request).reasonsIn(instance);
+            return reasons.stream().allMatch(StopReason.STOP_REASON_NONE::equals)
+                    ? State.READY
+                    : mailbox.replyVerified(null);
+        } catch (WorkflowException refusal) {
+            return mailbox.replyVerified(refusal);
+        }
+    }
+
+    private State admit(Arrival arrival, @Nullable HistoryEvent start) {
+        HistoryEvent event = arrival.event();
+        if (start != null && admission.needsStart(event, start)) {
+            return beginRun(() -> instance.exists()
+                    ? Restart.withCall(instance, start, event, context.now)
+                    : Commit.store(instance, List.of(start, event)));
+        } else if (event.hasEventRaised() && steps.holdsRaisedEvents()) {
+            return mailbox.hold();
+        }
+        return switch (admission.judge(arrival)) {
+            case ACCEPT -> accept(event);
+            case DROP -> drop(admission.displacedBy(arrival));
+            case HOLD -> mailbox.hold();
+            case RESTART -> beginRun(() -> Restart.of(instance, event, context.now));
+        };
+    }
+
+    /** Reminders of an actor come one after the other, so timers that are due together would otherwise each have a step. */
+    private State accept(HistoryEvent event) {
+        boolean hasSender = mailbox.accept();
+        if (hasSender && event.hasTimerFired()) {
+            admission.acceptDueTimers(context.now).forEach(mailbox::acceptOwn);
+        }
+        return State.READY;
+    }
+
+    private State drop(@Nullable Obligation displaced) {
+        if (displaced == null) {
+            return mailbox.replyVerified(null);
+        }
+        return displaced.kind() == Obligation.Kind.CREATE_TIMER
+                ? new State.Verifying(displaced, List.of())
+                : new State.Verifying(null, List.of(displaced));
+    }
+
+    private State beginRun(Supplier<Commit> first) {
+        if (steps.isActive() || !obligations.announceEnd()) {
+            return mailbox.hold();
+        }
+        Commit commit = first.get();
+        return new State.Committing(commit, 0, steps.startTimer(commit.inbox(), commit.generation()));
+    }
+
+    private State retry(String executionId) {
+        Run run = instance.run();
+        if (run != null && !run.executionId().equals(executionId)) {
+            if (!run.start().getInlayIsRetried()) {
+                throw Refusal.INVALID.exception("another workflow has replaced the failed one: ", null);
+            }
+            // The reply to an earlier attempt may have been lost.
+            return mailbox.replyVerified(null);
+        }
+        RetryPlan plan = new RetryPlan(instance);
+        // With Dapr's names, the deletion of a timer would hit that of the retry.
+        if (steps.isActive() || !obligations.isEmpty()) {
+            return mailbox.hold();
+        }
+        Commit commit = plan.commit(context.now);
+        return copy(commit, Obligations.all(new Instance(instance.id(), commit)));
+    }
+
+    private State fork(BackendWorkflowState fork) {
+        if (instance.exists()) {
+            throw new WorkflowException(
+                    Refusal.EXISTS, "workflow '" + instance.id() + "' has already been created", null);
+        } else if (mailbox.hasAccepted()) {
+            return mailbox.hold();
+        }
+        Commit commit = Rerun.commit(fork, context.now);
+        return copy(commit, Obligations.of(instance, Rerun.run(instance.id(), commit), commit));
+    }
+
+    private static State copy(Commit commit, List<Obligation> open) {
+        return new State.Committing(new Command.Write(commit, true), 0, open);
+    }
+
+    private State purge(Request.Purge purge, boolean flushes) {
+        Run run = instance.run();
+        if (run == null) {
+            throw Refusal.NOT_FOUND.exception();
+        } else if (purge.isByRetention() && steps.isInboxDue() && !instance.isBlocked()) {
+            // With Dapr's reminders, a short retention can be over before the commit of the last step.
+            return mailbox.hold();
+        } else if (!instance.hasEnded() && !purge.force()) {
+            throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
+        } else if (purge.isByRetention() && run.start().getInlayIsRetried() && !isRetentionOver()) {
+            // The reminder is that of the failed run, and may have replaced the one of this end.
+            List<Obligation> later = obligations.ofHistory().stream()
+                    .filter(each -> each.kind() == Obligation.Kind.SCHEDULE_PURGE)
+                    .toList();
+            return new State.Verifying(null, later);
+        }
+        boolean isEndUnknown = instance.hasEnded() && !purge.isWithParent() && !obligations.announceEnd();
+        return isEndUnknown && !(purge.force() && flushes) ? mailbox.hold() : new State.Purging(purge.isByRetention());
+    }
+
+    private boolean isRetentionOver() {
+        return Optional.ofNullable(instance.history().end())
+                .flatMap(context.settings.expiry())
+                .filter(expiry -> !expiry.isAfter(context.now.plus(CLOCK_SKEW)))
+                .isPresent();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.inlay.workflow.internal.activation;
+
+import dev.inlay.workflow.internal.core.Commit;
+import dev.inlay.workflow.internal.core.Obligation;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The states of an {@link Activation}. It reads its mailbox only while it is ready, so it has one read or write at a time. */
+sealed interface State {
+
+    State READY = new Ready();
+
+    record Unloaded() implements State {}
+
+    record Loading() implements State {}
+
+    record Ready() implements State {}
+
+    /** Creates the recovery reminder that the next state needs. */
+    record Arming(State next) implements State {}
+
+    /**
+     * @param events how many of the accepted events the write stores
+     * @param obligations begin after the write
+     */
+    record Committing(Command.Write write, int events, List<Obligation> obligations) implements State {
+        Committing(Commit commit, int events, List<Obligation> obligations) {
+            this(new Command.Write(commit, false), events, obligations);
+        }
+    }
+
+    /** Checks by a read that the state is current, before a reply or before it repeats the obligations. */
+    record Verifying(@Nullable Obligation lostTimer, List<Obligation> obligations) implements State {}
+
+    /**
+     * Fences whoever has created the reminder that has fired, and then takes over the obligations.
+     *
+     * @param isRecovery whether that is the recovery reminder of another activation
+     */
+    record TakingOver(boolean isRecovery, List<Obligation> obligations) implements State {}
+
+    record Purging(boolean isByRetention) implements State {}
+
+    /** Refuses every message, so that its sender tries the next activation. */
+    record Closed(Throwable refusal) implements State {}
+}

@@ -72,6 +72,11 @@ record ReservedActors(
     }
 
     @Override
+    public Mono<Void> nextPlacementChange() {
+        return placement.nextChange();
+    }
+
+    @Override
     public Mono<Map<String, StoredValue>> peek(ActorKey actor, List<String> keys) {
         return states.get(actor, keys, null);
     }

@@ -38,6 +38,9 @@ public interface RuntimeActors {
     /** A number that changes when actors may have moved. */
     int placementEpoch();
 
+    /** Completes when actors may have moved since the call of this method. */
+    Mono<Void> nextPlacementChange();
+
     /** Reads values of an actor of this application without activating it. They can change at any time. */
     Mono<Map<String, StoredValue>> peek(ActorKey actor, List<String> keys);
 

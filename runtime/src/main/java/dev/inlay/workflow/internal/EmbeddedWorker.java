@@ -15,7 +15,7 @@ public interface EmbeddedWorker extends Worker {
      * @param work differs between all steps and attempts of all workflows
      * @return how often that has happened, if it has to wait
      */
-    Mono<Integer> repeat(String work);
+    Mono<CrashCount> repeat(String work);
 
     /** The engine has this worker from now on. */
     void open();

@@ -71,7 +71,7 @@ public final class WorkerStreams implements Worker {
     private final Map<Key, Item> sentByKey = new HashMap<>();
 
     private final Map<Key, List<Item>> behindKey = new HashMap<>();
-    private final LostItems<Key> lost;
+    private final WorkerCrashTracker<Key> lost;
     private final OrphanedActivities orphans;
 
     /** Keys whose item was answered, while another worker may still answer it, too. Each has the timer that ends the wait. */
@@ -118,7 +118,7 @@ public final class WorkerStreams implements Worker {
     WorkerStreams(Runnable onChange, BiConsumer<Activity, ActivityResponse> onLateReply, TimeSource time) {
         this.orphans = new OrphanedActivities(onLateReply);
         this.time = time;
-        this.lost = new LostItems<>(time);
+        this.lost = new WorkerCrashTracker<>(time);
         this.onChange = onChange;
     }
 
@@ -239,13 +239,9 @@ public final class WorkerStreams implements Worker {
         while (!queue.isEmpty()) {
             Item item = queue.iterator().next();
             if (!item.isCancelled) {
-                if (lost.isQuarantined(item.key)) {
-                    item.caller.error(new StuckException(
-                            StuckReason.WORKER_CRASHES,
-                            "workers have disconnected " + lost.count(item.key) + " times while they ran '" + item.name
-                                    + "', so it is retried with a back-off (cure: look in their log for a crash, or for a message above"
-                                    + " the limit of their gRPC client;"
-                                    + " terminate the workflow)"));
+                CrashCount crashes = lost.count(item.key);
+                if (crashes.isQuarantined(time.now())) {
+                    item.caller.error(crashes.toException(item.name));
                 } else if (streams.isEmpty()) {
                     item.caller.error(new NoWorkerException());
                 } else if (!canTrustTokens()

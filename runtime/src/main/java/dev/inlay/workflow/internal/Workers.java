@@ -73,7 +73,7 @@ final class Workers implements Worker {
                         + ", and no worker of an SDK (cure: deploy one, or terminate the workflow)");
     }
 
-    /** For a step whose events an earlier activation has left in the inbox. Fails during a quarantine; {@link LostItems} has that of the streams. */
+    /** For a step whose events an earlier activation has left in the inbox. Fails during a quarantine; {@link WorkerCrashTracker} has that of the streams. */
     Mono<Void> beforeRepeating(Episode episode) {
         Run run = episode.run();
         EmbeddedWorker own = embedded;
@@ -99,13 +99,7 @@ final class Workers implements Worker {
     }
 
     private static Mono<Void> repeat(EmbeddedWorker own, String name, String work) {
-        return own.repeat(work)
-                .flatMap(
-                        count -> Mono.error(
-                                new StuckException(
-                                        StuckReason.WORKER_CRASHES,
-                                        "instances have ended " + (count + 1) + " times while they ran '" + name
-                                                + "', so it is retried with a back-off (cure: look in their log for a crash, as for lack of memory; terminate the workflow)")));
+        return own.repeat(work).flatMap(crashes -> Mono.error(crashes.toException(name)));
     }
 
     void evict(String instanceId) {

@@ -264,7 +264,7 @@ final class BeanLab implements AutoCloseable {
         }
 
         @Override
-        public Mono<Integer> repeat(String work) {
+        public Mono<CrashCount> repeat(String work) {
             return worker.repeat(work);
         }
 

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.Activity;
+import dev.inlay.workflow.internal.CrashCount;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.core.Episode;
@@ -34,7 +35,7 @@ record BeanWorker(
     }
 
     @Override
-    public Mono<Integer> repeat(String work) {
+    public Mono<CrashCount> repeat(String work) {
         return crashes.repeat(work);
     }
 

@@ -2,17 +2,16 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.block.BlockContext;
 import dev.inlay.internal.call.CrashGuard;
-import dev.inlay.internal.call.Quarantine;
 import dev.inlay.protocol.internal.workflow.Repetitions;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.CrashCount;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.UUID;
 import reactor.core.publisher.Mono;
 
 /**
- * Counts in the store how often a step or an activity was begun again after its instance had ended. Poison, whose code ends the process, would
- * otherwise crash each instance as soon as that starts. Thread-safe.
+ * Keeps the {@link CrashCount} of a step or an activity in the store, for code that ends the process. Thread-safe.
  */
 record CrashLoops(SideStore store, TimeSource time) {
 
@@ -21,11 +20,11 @@ record CrashLoops(SideStore store, TimeSource time) {
     }
 
     /**
-     * Counts a repetition. Returns their number instead if it has to wait.
+     * Counts a repetition in advance, as if it crashed too. Returns the count instead if the repetition has to wait.
      *
      * @param work differs between all steps and attempts of all workflows
      */
-    Mono<Integer> repeat(String work) {
+    Mono<CrashCount> repeat(String work) {
         String id =
                 UUID.nameUUIDFromBytes(work.getBytes(StandardCharsets.UTF_8)).toString();
         return store.read(id)
@@ -33,13 +32,16 @@ record CrashLoops(SideStore store, TimeSource time) {
                 .defaultIfEmpty(Repetitions.getDefaultInstance())
                 .flatMap(known -> {
                     Instant now = time.now();
-                    if (now.getEpochSecond() < known.getNotBefore()) {
-                        return Mono.just(known.getCount());
+                    // The first crash precedes the first repetition.
+                    CrashCount before =
+                            new CrashCount(known.getCount() + 1, Instant.ofEpochSecond(known.getNotBefore()));
+                    if (before.isQuarantined(now)) {
+                        return Mono.just(before);
                     }
-                    int count = known.getCount() + 1;
+                    CrashCount after = before.plusOne(now);
                     Repetitions next = Repetitions.newBuilder()
-                            .setCount(count)
-                            .setNotBefore(now.plus(Quarantine.after(count + 1)).getEpochSecond())
+                            .setCount(after.crashes() - 1)
+                            .setNotBefore(after.notBefore().getEpochSecond())
                             .build();
                     return store.write(id, next.toByteArray()).then(Mono.empty());
                 });

@@ -235,13 +235,25 @@ public final class Admission {
         long fingerprint = RaisedEvents.fingerprint(event);
         if (instance.raised().contains(fingerprint)) {
             return Verdict.DROP;
-        } else if (instance.history().stall() != null && !event.getEventRaised().hasInlayCall()) {
-            // As in Dapr. The call of a method waits in the inbox, as during a deployment that is rolled back.
+        } else if (isRefusedByStall(event)) {
             throw Refusal.STALLED.exception();
         } else if (bytes + Events.size(event) > maxBytes && (hasCancellation || !Events.isCancellation(event))) {
             throw Refusal.INBOX_FULL.exception("the limit of " + maxBytes + " bytes is reached: ", null);
         }
         return once(fingerprint);
+    }
+
+    /** As in Dapr. But a suspension can always be undone, and the call of a method waits in the inbox, as during a deployment that is rolled back. */
+    private boolean isRefusedByStall(HistoryEvent event) {
+        if (event.hasEventRaised()) {
+            return instance.history().stall() != null && !event.getEventRaised().hasInlayCall();
+        }
+        return instance.isBlocked() && !(event.hasExecutionResumed() && hasSuspension());
+    }
+
+    private boolean hasSuspension() {
+        return instance.history().isSuspended()
+                || instance.inbox().stream().anyMatch(HistoryEvent::hasExecutionSuspended);
     }
 
     /** A repetition is acknowledged only when the first one is stored. */

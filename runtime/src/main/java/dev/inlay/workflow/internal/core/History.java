@@ -248,6 +248,10 @@ public final class History {
         return isQueued;
     }
 
+    boolean isSuspended() {
+        return isSuspended;
+    }
+
     int stallsInARow() {
         return stallsInARow;
     }

@@ -136,6 +136,10 @@ final class EventFeed {
         return freshResults.contains(taskId);
     }
 
+    boolean isSuspended() {
+        return isSuspended;
+    }
+
     /** Whether a cancellation waits for the end of a suspension. */
     boolean holdsCancellation() {
         return isSuspended && held.stream().anyMatch(Events::isCancellation);

@@ -230,7 +230,8 @@ final class Interpreter implements AutoCloseable {
     private void awaitEvents() {
         cancellation.beforeCommit();
         String stall = tasks.stall();
-        if (stall != null) {
+        // Nothing is retried during a suspension, and a stall would hide it in the status.
+        if (stall != null && !journal.events().isSuspended()) {
             journal.notes().setStall(stall);
         }
         // The engine goes on with other work on this thread.

@@ -7,6 +7,7 @@ import dev.inlay.spring.test.TestEvents;
 import dev.inlay.test.StartTimeCustomizerFactory.StartTime;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import dev.inlay.workflow.internal.typed.ReplayMode;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -72,6 +73,11 @@ class VirtualTimeAutoConfiguration {
     @Bean
     TestWorkflows inlayTestWorkflows(ObjectProvider<BeanWorkflows> workflows, ApplicationContext context) {
         return new TestWorkflows(workflows, context);
+    }
+
+    @Bean
+    ReplayMode inlayReplayMode() {
+        return ReplayMode.EVERY_STEP;
     }
 
     @Bean

@@ -2,7 +2,6 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.block.BlockContext;
 import dev.inlay.pubsub.PublishRequest;
-import dev.inlay.time.internal.ControlledScheduler;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
@@ -26,17 +25,17 @@ public final class BeanWorkflows {
 
     /** @param threads starts a thread for each task, or has an idle one */
     public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads) {
-        this(block, proxies, threads, false);
+        this(block, proxies, threads, false, ReplayMode.ON_CACHE_MISS);
     }
 
     /** @param isStrict the value of {@code inlay.workflows.strict} */
-    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, boolean isStrict) {
+    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, boolean isStrict, ReplayMode replays) {
         BlockContext context = block.context();
-        boolean isTest = context.time().scheduler() instanceof ControlledScheduler;
         this.block = block;
         this.catalog =
                 new Catalog(proxies, new Values(context.json(), context.app().appId(), isStrict), threads);
-        this.executions = new Executions(catalog, !isTest, context.maxBodySize(), context.time());
+        this.executions =
+                new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
     }
 

@@ -8,6 +8,7 @@ import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
+import dev.inlay.workflow.internal.typed.ReplayMode;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.util.concurrent.Executors;
 import org.springframework.beans.factory.ObjectProvider;
@@ -48,7 +49,8 @@ public class InlayWorkflowAutoConfiguration {
                 VirtualThreads.areEnabled(environment)
                         ? VirtualThreads.executor(name)
                         : Executors.newCachedThreadPool(DetachedThreads.factory(name)),
-                Boolean.TRUE.equals(properties.workflows().strict()));
+                Boolean.TRUE.equals(properties.workflows().strict()),
+                beans.getBeanProvider(ReplayMode.class).getIfAvailable(() -> ReplayMode.ON_CACHE_MISS));
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.inlay.time.internal;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -156,5 +157,13 @@ public final class Handoff {
                 execute(detached, () -> FatalErrorGuard.signal(context, signal));
             }
         }
+    }
+
+    /** For a result that may take timers to come about. Virtual time passes while a caller blocks for it, as for a retry. */
+    public static <T> Mono<T> lettingTimePass(Scheduler scheduler, Mono<T> result) {
+        return scheduler instanceof ControlledScheduler controlled
+                ? Mono.firstWithSignal(
+                        result, controlled.pause(Duration.ofDays(1)).repeat().then(Mono.never()))
+                : result;
     }
 }

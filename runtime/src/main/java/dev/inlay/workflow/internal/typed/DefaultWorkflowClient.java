@@ -15,7 +15,6 @@ import dev.inlay.protocol.internal.workflow.UpdateReply;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.ControlledScheduler;
 import dev.inlay.time.internal.Handoff;
 import dev.inlay.workflow.BlockingWorkflowClient;
 import dev.inlay.workflow.Query;
@@ -301,18 +300,11 @@ final class DefaultWorkflowClient implements WorkflowClient {
                 .read(id, workflows.status(id))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .filter(Workflows::hasEnded)
-                .switchIfEmpty(Mono.defer(() -> lettingTimePass(workflows.awaitUnlessPurged(id, Workflows::hasEnded))))
+                .switchIfEmpty(Mono.defer(() -> Handoff.lettingTimePass(
+                        time.scheduler(), workflows.awaitUnlessPurged(id, Workflows::hasEnded))))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .mapNotNull(end -> resultOf(end, type)));
         return AdmittedCall.awaitingWorkflow(result);
-    }
-
-    /** A test that blocks for a result lets virtual time pass, as for a retry. */
-    private <T> Mono<T> lettingTimePass(Mono<T> wait) {
-        return time.scheduler() instanceof ControlledScheduler
-                ? Mono.firstWithSignal(
-                        wait, time.pause(Duration.ofDays(1)).repeat().then(Mono.never()))
-                : wait;
     }
 
     private <R> @Nullable R resultOf(WorkflowMetadata end, TypeRef<R> type) {

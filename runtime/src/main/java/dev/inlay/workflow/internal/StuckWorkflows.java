@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ final class StuckWorkflows {
     private static final int MAX_DESCRIPTION = 500;
 
     private final WorkflowListener listener;
+    private final Predicate<String> isLoaded;
     private final TimeSource time;
 
     // Changed only under the lock of this.
@@ -48,7 +50,9 @@ final class StuckWorkflows {
     /** The times are monotonic, in nanoseconds. */
     private record Entry(StuckReason reason, String description, long since, long renewed, boolean isShown) {}
 
-    StuckWorkflows(WorkflowListener listener, TimeSource time) {
+    /** @param isLoaded by the id of a workflow. The entry of a stall lasts that long, because its retries back off beyond the lease */
+    StuckWorkflows(WorkflowListener listener, Predicate<String> isLoaded, TimeSource time) {
+        this.isLoaded = isLoaded;
         this.listener = listener;
         this.time = time;
     }
@@ -135,7 +139,8 @@ final class StuckWorkflows {
 
     private synchronized void sweep() {
         entries.forEach((id, entry) -> {
-            if (time.since(entry.renewed()).compareTo(LEASE) >= 0) {
+            if (time.since(entry.renewed()).compareTo(LEASE) >= 0
+                    && !(entry.reason().stalls() && isLoaded.test(id))) {
                 uncount(entries.remove(id));
             }
         });

@@ -25,6 +25,7 @@ public final class WorkflowEngine {
     private final WorkflowObserver observer;
     private final Diagnosis diagnosis;
     private final StuckWorkflows stuck;
+    private final StalledWorkflowSweep stalled;
     private final Workers workers;
     private final LocalActivities activities;
     private final AttemptStops stops;
@@ -54,7 +55,7 @@ public final class WorkflowEngine {
         this.observer = new WorkflowObserver(context.telemetry(), context.maxBodySize(), time);
         this.workers = new Workers(new WorkerStreams(this::workersChanged, this::deliverLate, time));
         this.diagnosis = new Diagnosis(actors, types, workers, time);
-        this.stuck = new StuckWorkflows(observer.listener(), time);
+        this.stuck = new StuckWorkflows(observer.listener(), this::isLoaded, time);
         this.limited = new LimitedWorker(
                 observer.observe(workers),
                 settings,
@@ -76,6 +77,8 @@ public final class WorkflowEngine {
         Indexer indexer =
                 new Indexer(context.app(), stored, settings.retention().values(), time);
         this.search = new WorkflowSearch(indexer);
+        this.stalled = new StalledWorkflowSweep(
+                search, actors, id -> actors.isHere(types.workflow(id)) && !isLoaded(id), reminders, time);
         this.workflows = new WorkflowHost(
                 actors,
                 new WorkflowActor.Parts(
@@ -167,6 +170,7 @@ public final class WorkflowEngine {
         hosting.hasWorker(count > 0);
         if (count > 0) {
             workflows.workerConnected();
+            stalled.restart();
         } else if (!isStopping) {
             LoggerFactory.getLogger("dapr.runtime.wfengine")
                     .info("The last workflow worker has disconnected. Workflows wait until an instance has one");
@@ -175,6 +179,10 @@ public final class WorkflowEngine {
 
     private @Nullable WorkflowActor findActive(String instanceId) {
         return workflows.find(instanceId);
+    }
+
+    private boolean isLoaded(String instanceId) {
+        return workflows.status(instanceId) != null;
     }
 
     private void workflowLeft(String instanceId) {
@@ -195,6 +203,7 @@ public final class WorkflowEngine {
     private void beginStop() {
         isStopping = true;
         stuck.close();
+        stalled.close();
     }
 
     void close() {

@@ -89,7 +89,7 @@ class ChangedCodeTests {
             throw new IllegalStateException("failure " + count.incrementAndGet());
         });
         beans.start("w", "");
-        beans.lab.pass(Duration.ofMinutes(5));
+        beans.lab.pass(Duration.ofHours(1));
 
         assertThat(count).hasValueGreaterThan(20);
         assertThat(beans.lab.result(beans.lab.client().history("w"))).hasSize(10);

@@ -224,6 +224,9 @@ class WorkflowSearchTests {
 
     @Test
     void searchesLeaveConnectionsToTheWorkflows() {
+        // Each instance searches for stalled workflows after its start.
+        lab.pass(SECOND.multipliedBy(2));
+        lab.index.mostSearchesAtATime = 0;
         lab.instances.get(0).network.pause(SECOND);
         WorkflowQuery query = new WorkflowQuery(null, List.of(), List.of(), null, null, 1, null);
 

@@ -26,7 +26,7 @@ import java.util.function.Function;
  *   <li>The activation's own reminder exists before a write that leaves such work. Its name is never used again.
  *   <li>A sender is acknowledged only after the write. A reply without a write follows a read, because an activation that has been
  *       replaced would otherwise drop a result that its successor waits for.
- *   <li>The reminder is deleted only when no work is pending. If it fires earlier, it is acknowledged when the next one exists.
+ *   <li>The reminder is deleted or acknowledged only when no work is pending, or when the next one exists.
  *   <li>The reminder of another activation is acknowledged only after a write that fences that activation. This one then repeats all
  *       obligations of the history, under its own reminder.
  *   <li>Any failure closes the activation and leaves the reminder, because the outcome of a failed write is unknown.
@@ -209,7 +209,11 @@ public final class Activation {
     }
 
     private boolean hasPendingWork() {
-        return obligations.needRecovery() || indexRow == IndexRow.OUTDATED || steps.isInboxDue();
+        return hasPendingEffects() || steps.isInboxDue();
+    }
+
+    private boolean hasPendingEffects() {
+        return obligations.needRecovery() || indexRow == IndexRow.OUTDATED;
     }
 
     /** Rules 3 and 4. The reminder that has fired is acknowledged on the return to {@link State.Ready}. */
@@ -221,6 +225,8 @@ public final class Activation {
         State next = reminder.isOwn(name) ? State.READY : takeOver(name);
         if (!hasPendingWork() && !leavesWork(next)) {
             return next;
+        } else if (instance().isBlocked() && !steps.isActive() && !hasPendingEffects() && !leavesWork(next)) {
+            return reminder.backOffBefore(next, indexRow != IndexRow.NONE);
         }
         // The reminder also retries a step that cannot run, and keeps it reported as stuck.
         return reminder.renewBefore(next, wake.hasBacklog() && !steps.isInboxDue());

@@ -1,7 +1,9 @@
 package dev.inlay.workflow.internal.activation;
 
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,8 @@ public final class RecoveryReminder {
 
     private static final Duration HAND_OVER_DELAY = Duration.ofSeconds(1);
     private static final int SPREAD_SECONDS = 60;
+    private static final long MIN_BACKOFF_SECONDS = 60;
+    private static final long MAX_BACKOFF_SECONDS = 240;
 
     /** daprd runs the inbox for a name that begins with {@code new-event}. */
     private static final String PREFIX = "new-event-guard-";
@@ -24,6 +28,9 @@ public final class RecoveryReminder {
     private final String ownPrefix;
     private int created;
     private @Nullable String name;
+
+    /** Whether the last reminder is due too late for anything but the retry of a stall. */
+    private boolean isBackedOff;
 
     RecoveryReminder(ActivationContext context, String activationId) {
         this.context = context;
@@ -41,18 +48,35 @@ public final class RecoveryReminder {
 
     /** Returns the state that leads to the next one with a reminder in place. */
     State before(State next) {
-        return arm(next, context.now.plus(FIRST_DELAY));
+        return arm(next, context.now.plus(FIRST_DELAY), false);
     }
 
     /** The same after a reminder has fired. Each renewal costs the scheduler two writes, so a backlog renews once a minute. */
     State renewBefore(State next, boolean isInBacklog) {
-        return arm(next, isInBacklog ? spreadAfter(DELAY) : context.now.plus(DELAY));
+        return arm(next, isInBacklog ? spreadAfter(DELAY) : context.now.plus(DELAY), false);
     }
 
-    private State arm(State next, Instant due) {
-        if (name != null) {
+    /**
+     * The same if only the retry of a stall is pending. Waiting as long as the stall has lasted is an exponential back-off that needs no counter.
+     *
+     * @param isIndexed whether an instance with new code can find the workflow, and wake it earlier
+     */
+    State backOffBefore(State next, boolean isIndexed) {
+        List<HistoryEvent> events = context.instance.history().events();
+        long age = context.now.getEpochSecond()
+                - events.get(events.size() - 1).getTimestamp().getSeconds();
+        if (age < DELAY.toSeconds()) {
+            return renewBefore(next, false);
+        }
+        Duration backoff = Duration.ofSeconds(Math.max(MIN_BACKOFF_SECONDS, Math.min(age, MAX_BACKOFF_SECONDS)));
+        return arm(next, spreadAfter(isIndexed ? backoff : DELAY), true);
+    }
+
+    private State arm(State next, Instant due, boolean backsOff) {
+        if (name != null && (backsOff || !isBackedOff)) {
             return next;
         }
+        isBackedOff = backsOff;
         create(due);
         return new State.Arming(next);
     }
@@ -74,7 +98,9 @@ public final class RecoveryReminder {
         context.emit(new Command.CreateReminder(ownPrefix + ++created, due));
     }
 
+    /** A reminder that has backed off is deleted only now that its replacement exists. */
     void created() {
+        delete();
         name = ownPrefix + created;
     }
 

@@ -3,6 +3,7 @@ package dev.inlay.internal.call;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.Jitter;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** The back-off for work that may be crashing its workers. The jitter separates it from the work that was lost with it. */
 public final class Quarantine {
@@ -16,6 +17,11 @@ public final class Quarantine {
 
     /** How long work waits that was lost so often. */
     public static Duration after(int losses) {
-        return losses < FIRST_LOSS ? Duration.ZERO : Jitter.shorten(BACKOFF.after(losses - FIRST_LOSS + 1), 0.5);
+        return after(losses, ThreadLocalRandom.current().nextLong());
+    }
+
+    /** The same with a jitter that depends only on the seed. */
+    public static Duration after(int losses, long seed) {
+        return losses < FIRST_LOSS ? Duration.ZERO : Jitter.shorten(BACKOFF.after(losses - FIRST_LOSS + 1), 0.5, seed);
     }
 }

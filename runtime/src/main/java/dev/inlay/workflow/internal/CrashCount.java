@@ -15,8 +15,9 @@ public record CrashCount(int crashes, Instant notBefore) {
 
     static final CrashCount NONE = new CrashCount(0, Instant.EPOCH);
 
-    public CrashCount plusOne(Instant now) {
-        Duration quarantine = Quarantine.after(crashes + 1);
+    /** @param seed of the jitter; differs between the work that one crash has lost */
+    public CrashCount plusOne(Instant now, long seed) {
+        Duration quarantine = Quarantine.after(crashes + 1, seed);
         // Without a quarantine, a clock that is set back must delay nothing.
         return new CrashCount(crashes + 1, quarantine.isZero() ? Instant.EPOCH : now.plus(quarantine));
     }

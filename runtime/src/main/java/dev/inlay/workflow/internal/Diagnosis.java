@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import reactor.core.publisher.Mono;
 
-/** Asks the instance that hosts a workflow for its {@link StuckWorkflows}. That does not read the workflow's state. Thread-safe. */
+/** Asks the instance that hosts a workflow for its entry in {@link StuckWorkflows}. That does not read the workflow's state. Thread-safe. */
 record Diagnosis(RuntimeActors actors, ActorTypes types, Workers workers, TimeSource time) {
 
     static final String METHOD = "InlayExplain";

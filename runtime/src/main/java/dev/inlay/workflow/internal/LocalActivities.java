@@ -14,6 +14,7 @@ import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -65,7 +66,7 @@ final class LocalActivities {
 
     private static final class OfWorkflow {
 
-        final Map<Key, Execution> executions = new HashMap<>();
+        final Map<Key, Execution> executions = new LinkedHashMap<>();
 
         @Nullable Disposable reports;
     }
@@ -241,7 +242,7 @@ final class LocalActivities {
     }
 
     private Mono<Void> report(String instanceId, OfWorkflow all) {
-        Map<String, ActivityReport.Builder> byRun = new HashMap<>();
+        Map<String, ActivityReport.Builder> byRun = new LinkedHashMap<>();
         synchronized (this) {
             // The others have a reminder, which their workflow can see.
             all.executions.keySet().stream()

@@ -17,6 +17,8 @@ final class WorkerCrashTracker<K> {
     /** The oldest first. */
     private final Map<K, Entry> entries = new LinkedHashMap<>();
 
+    private long losses;
+
     private record Entry(CrashCount count, long lastNanos) {}
 
     WorkerCrashTracker(TimeSource time) {
@@ -25,7 +27,7 @@ final class WorkerCrashTracker<K> {
 
     void add(K key) {
         forgetOld();
-        CrashCount count = count(key).plusOne(time.now());
+        CrashCount count = count(key).plusOne(time.now(), time.nanoTime() + losses++);
         entries.remove(key);
         entries.put(key, new Entry(count, time.nanoTime()));
     }

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,8 @@ public final class WorkerStreams implements Worker {
     private final Deque<FluxSink<WorkItem>> streams = new ArrayDeque<>();
 
     private final Set<Item> queue = new LinkedHashSet<>();
-    private final Map<String, Item> sentByToken = new HashMap<>();
+    /** In the order of sending, which the items of a lost stream keep. */
+    private final Map<String, Item> sentByToken = new LinkedHashMap<>();
 
     /** A reply may have no token, so an item is not sent while another one has its key, unless workers have returned tokens. */
     private final Map<Key, Item> sentByKey = new HashMap<>();

@@ -38,7 +38,7 @@ record CrashLoops(SideStore store, TimeSource time) {
                     if (before.isQuarantined(now)) {
                         return Mono.just(before);
                     }
-                    CrashCount after = before.plusOne(now);
+                    CrashCount after = before.plusOne(now, time.nanoTime());
                     Repetitions next = Repetitions.newBuilder()
                             .setCount(after.crashes() - 1)
                             .setNotBefore(after.notBefore().getEpochSecond())

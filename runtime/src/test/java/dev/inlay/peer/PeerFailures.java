@@ -13,6 +13,10 @@ public final class PeerFailures {
                 Status.UNAVAILABLE.withCause(new NoResponseException("Connection refused", false, null)));
     }
 
+    public static PeerException of(Status status) {
+        return PeerException.of(status);
+    }
+
     public static PeerException internal(String description) {
         return PeerException.of(Status.INTERNAL.withDescription(description));
     }

@@ -144,8 +144,7 @@ final class Messenger {
     private Mono<Void> callUpgraded(String instanceId, String method, Message body) {
         return call("", instanceId, method, PROTOBUF, body)
                 .onErrorMap(
-                        error -> Refusal.of(error) == null
-                                && String.valueOf(error.getMessage()).endsWith(method),
+                        error -> PeerFailures.lacksMethod(method, error),
                         error -> Refusal.RETRY.exception(
                                 "its instance runs daprd or an earlier release of Inlay, which lacks this operation (cure: finish the upgrade): ",
                                 error))
@@ -170,7 +169,7 @@ final class Messenger {
                 .onErrorReturn(
                         error -> !isOwn(activity.appId())
                                 || !isTransient(error)
-                                || String.valueOf(error.getMessage()).contains(Protocol.NO_SUCH_METHOD),
+                                || PeerFailures.lacksMethod(Protocol.CHECK_RESULT, error),
                         false);
     }
 
@@ -199,7 +198,7 @@ final class Messenger {
                         : actors.hasHost(actor)
                                 .flatMap(hasHost ->
                                         hasHost ? call : Mono.error(InlayException.of(ActorError.NO_ADDRESS, actor))))
-                .onErrorMap(PeerFailures::fromPeer);
+                .onErrorMap(error -> PeerFailures.fromPeer(actor.id(), method, error));
     }
 
     private static InvokeRequest request(String method, MessageHeaders headers, Message body) {

@@ -1,42 +1,55 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.error.ActorError;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.peer.PeerException;
 import dev.inlay.peer.internal.ActorStatusException;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import io.grpc.Status;
+import java.util.stream.Stream;
 
-/** Converts refusals to and from the gRPC codes that daprd sends and acts on. It recognizes all others by the end of their text. */
+/**
+ * Converts refusals to and from the gRPC statuses of Dapr's protocol, in which most have no code of their own. This is the only place that
+ * derives a refusal from a text, and only from the answer of another instance.
+ */
 final class PeerFailures {
+
+    private static final String WRAPPER = ActorError.INVOKE.text("");
 
     private PeerFailures() {}
 
     /** The failure of a method, as another instance must see it. */
     static Throwable toPeer(String method, Throwable error) {
         if (!(error instanceof WorkflowException refused)) {
-            return error;
+            // daprd and earlier releases look only at the end of the text, and would take a failure of a store for a
+            // refusal.
+            String text = ErrorMessages.of(error);
+            return Refusal.of(error) == null
+                            && Stream.of(Refusal.values()).map(Refusal::ending).anyMatch(text::endsWith)
+                    ? toPeer(method, Refusal.RETRY.exception(text + ": ", error))
+                    : error;
         }
-        boolean isRerun = method.equals(Protocol.FORK) || method.equals(Protocol.RERUN);
         Status.Code code =
                 switch (refused.refusal()) {
                     // daprd repeats a call after this code only.
                     case RETRY -> Status.Code.UNAVAILABLE;
                     case INVALID ->
                         WorkflowAccess.isDenial(error) ? Status.Code.PERMISSION_DENIED : Status.Code.INVALID_ARGUMENT;
-                    case NOT_FOUND -> isRerun ? Status.Code.NOT_FOUND : null;
-                    case EXISTS -> isRerun ? Status.Code.ALREADY_EXISTS : null;
+                    case NOT_FOUND -> isRerun(method) ? Status.Code.NOT_FOUND : null;
+                    case EXISTS -> isRerun(method) ? Status.Code.ALREADY_EXISTS : null;
                     default -> null;
                 };
         return code == null ? error : new ActorStatusException(code, error);
     }
 
-    /** The refusal behind the failure of a call, if its code tells; otherwise the same failure. */
-    static Throwable fromPeer(Throwable error) {
+    /** The refusal with which another instance has answered a call of this actor; otherwise the same failure. */
+    static Throwable fromPeer(String actorId, String method, Throwable error) {
         if (!(error.getCause() instanceof PeerException peer)) {
             return error;
         }
         String text = String.valueOf(peer.description());
-        String retry = String.valueOf(Refusal.RETRY.exception().getMessage());
+        String retry = Refusal.RETRY.ending();
         return switch (peer.toStatusException().getStatus().getCode()) {
             case UNAVAILABLE ->
                 text.contains(retry) ? Refusal.RETRY.exception(text.substring(0, text.indexOf(retry)), error) : error;
@@ -46,9 +59,43 @@ final class PeerFailures {
                                 Refusal.INVALID, text.substring(text.indexOf(WorkflowAccess.DENIED)), error)
                         : error;
             case INVALID_ARGUMENT -> new WorkflowException(Refusal.INVALID, text, error);
-            case NOT_FOUND -> new WorkflowException(Refusal.NOT_FOUND, text, error);
-            case ALREADY_EXISTS -> new WorkflowException(Refusal.EXISTS, text, error);
+            // daprd also passes on these two codes from its scheduler and from pluggable stores.
+            case NOT_FOUND -> isRerun(method) ? new WorkflowException(Refusal.NOT_FOUND, text, error) : error;
+            case ALREADY_EXISTS ->
+                text.contains(workflow(actorId)) || text.endsWith("workflow '" + actorId + "' has already been created")
+                        ? new WorkflowException(Refusal.EXISTS, text, error)
+                        : error;
+            case INTERNAL, UNKNOWN ->
+                fromText(actorId, text.startsWith(WRAPPER) ? text.substring(WRAPPER.length()) : text, error);
             default -> error;
         };
+    }
+
+    /** The words of a refusal must be the whole last clause. Those of {@code EXISTS} are common, and must follow the workflow's id. */
+    private static Throwable fromText(String actorId, String text, Throwable error) {
+        for (Refusal refusal : Refusal.values()) {
+            String before = refusal == Refusal.EXISTS ? workflow(actorId) + " " : ": ";
+            if ((": " + text).endsWith(before + refusal.ending())) {
+                return new WorkflowException(refusal, text, error);
+            }
+        }
+        return error;
+    }
+
+    /** Whether daprd or an earlier release has answered that it does not have the method. */
+    static boolean lacksMethod(String method, Throwable error) {
+        if (!(error.getCause() instanceof PeerException peer)) {
+            return false;
+        }
+        String text = String.valueOf(peer.description());
+        return text.endsWith(Protocol.NO_SUCH_METHOD + ": " + method) || text.endsWith("/method/" + method);
+    }
+
+    private static String workflow(String id) {
+        return "workflow with ID '" + id + "'";
+    }
+
+    private static boolean isRerun(String method) {
+        return method.equals(Protocol.FORK) || method.equals(Protocol.RERUN);
     }
 }

@@ -156,7 +156,7 @@ final class Lab {
                 .delayUntil(signal -> peer.network.latency())
                 .dematerialize();
         return Mono.firstWithSignal(reply, death(peer.network))
-                .onErrorMap(error -> new IllegalStateException(error.getMessage()));
+                .onErrorMap(error -> dev.inlay.peer.PeerFailures.internal(String.valueOf(error.getMessage())));
     }
 
     private Mono<Void> deliver(DueJob job) {

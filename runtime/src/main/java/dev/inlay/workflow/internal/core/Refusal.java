@@ -3,7 +3,10 @@ package dev.inlay.workflow.internal.core;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a workflow does not do what it was asked. Between instances only the text travels, so each text has the words that Dapr looks for. */
+/**
+ * Why a workflow does not do what it was asked. Only a {@link WorkflowException} is a refusal, whatever the text of another failure says. Its
+ * message ends with the words by which daprd and other instances recognize it.
+ */
 public enum Refusal {
     NOT_FOUND("no such instance exists"),
     EXISTS("already exists"),
@@ -19,6 +22,10 @@ public enum Refusal {
 
     Refusal(String ending) {
         this.ending = ending;
+    }
+
+    public String ending() {
+        return ending;
     }
 
     public WorkflowException exception() {
@@ -46,7 +53,7 @@ public enum Refusal {
                 return withoutMarker(cause);
             }
         }
-        return withoutMarker(failure);
+        return String.valueOf(failure.getMessage());
     }
 
     /** These two endings are only for other instances. */
@@ -67,10 +74,6 @@ public enum Refusal {
                 return known.refusal();
             }
         }
-        String message = String.valueOf(failure.getMessage());
-        return Stream.of(values())
-                .filter(each -> message.endsWith(each.ending))
-                .findFirst()
-                .orElse(null);
+        return null;
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.benchmarks.actor.ActorBenchmark;
 import dev.inlay.benchmarks.event.EventBenchmark;
 import dev.inlay.benchmarks.growth.GrowthBenchmark;
 import dev.inlay.benchmarks.invoke.InvokeBenchmark;
+import dev.inlay.benchmarks.jdbcworkflow.JdbcWorkflowBenchmark;
 import dev.inlay.benchmarks.job.JobBenchmark;
 import dev.inlay.benchmarks.rig.Attempt;
 import dev.inlay.benchmarks.rig.Rig;
@@ -46,6 +47,9 @@ public final class Benchmarks {
         all.put(
                 "workflows",
                 List.of(WorkflowBenchmark::onRedis, WorkflowBenchmark::onPostgres, WorkflowBenchmark::ofClasses));
+        all.put(
+                "jdbc-workflows",
+                List.of(JdbcWorkflowBenchmark::onOneInstance, JdbcWorkflowBenchmark::onThreeInstances));
         all.put("jobs", List.of(JobBenchmark::run));
         all.put("task-growth", List.of(JobBenchmark::growth));
         all.put("growth", List.of(GrowthBenchmark::run));

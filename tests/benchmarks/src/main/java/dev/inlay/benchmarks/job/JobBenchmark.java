@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -48,11 +47,7 @@ public final class JobBenchmark {
             return;
         }
         Postgres postgres = rig.own(Postgres.withFsync());
-        TcpProxy network = rig.own(TcpProxy.to(postgres.port()));
-        network.alterRequests(bytes -> {
-            LockSupport.parkNanos(LATENCY.toNanos());
-            return bytes;
-        });
+        TcpProxy network = rig.own(postgres.withLatency(LATENCY, () -> {}));
         Comparison comparison = new Comparison(rig, rows, PACE);
         comparison.add(Contender.RAW, start(postgres, network, DbSchedulerApplication.class, "--inlay.enabled=false"));
         comparison.add(Contender.EMBEDDED, start(postgres, network, TaskApplication.class, "--inlay.defaults=2"));

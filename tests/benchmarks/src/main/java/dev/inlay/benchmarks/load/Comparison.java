@@ -84,6 +84,31 @@ public final class Comparison {
         }
     }
 
+    /**
+     * Measures a work, and in the same turns a variant that only some contenders have. The rows of the variant repeat the figures of the
+     * others. It runs in the same processes, so one step of warm-up is enough for it.
+     */
+    public void measureWithVariant(String work, String variant) {
+        measure(work, runs -> {
+            runs.forEach(run -> run.warmUp(false, settings.warmUpLimit()));
+            List<Run> variants = participants.stream()
+                    .flatMap(participant -> Run.of(participant, variant, pace).stream())
+                    .toList();
+            variants.forEach(run -> run.warmUp(true, WarmUp.STEP));
+            List<Run> all = Stream.concat(runs.stream(), variants.stream()).toList();
+            inTurns(all, run -> run.measureRate(pace.stretched(settings.roundLength())));
+            report(work, Row.RATE, runs, Run::rate);
+            report("", "CPU µs", runs, Run::cpuTime);
+            reportCounters(runs);
+            if (!variants.isEmpty()) {
+                // The later run of a contender replaces its earlier one.
+                report(variant, Row.RATE, all, Run::rate);
+                report("", "CPU µs", all, Run::cpuTime);
+                reportCounters(all);
+            }
+        });
+    }
+
     /** Measures a work at its steady rate, and then its latency at a fixed rate. */
     public void measureWithLatency(String work) {
         measure(work, runs -> compare(work, runs, false, true));
@@ -174,6 +199,7 @@ public final class Comparison {
             List<Run> shown = inMode(mode, runs);
             report(title(work, mode), Row.RATE, shown, rates::get);
             report("", "CPU µs", shown, Run::cpuTime);
+            reportCounters(shown);
             if (withLatency) {
                 report(
                         "",
@@ -209,6 +235,13 @@ public final class Comparison {
             }
         }
         return List.copyOf(chosen.values());
+    }
+
+    private void reportCounters(List<Run> runs) {
+        runs.stream()
+                .flatMap(run -> run.countedUnits().stream())
+                .distinct()
+                .forEach(unit -> report("", unit, runs, run -> run.count(unit)));
     }
 
     private void report(String work, String unit, List<Run> runs, Function<Run, @Nullable Figure> result) {

@@ -91,8 +91,15 @@ public final class Driver implements Entrant {
 
     /** The same with a multiple of the usual number of callers. */
     public static void serve(String[] arguments, Map<String, Operation> operations, int timesTheCallers) {
-        LoadGenerator generator = new LoadGenerator(
+        serveWithCallers(
+                arguments,
+                operations,
                 timesTheCallers * Settings.from(System.getenv()).concurrency());
+    }
+
+    /** The same with any number of callers. */
+    public static void serveWithCallers(String[] arguments, Map<String, Operation> operations, int callers) {
+        LoadGenerator generator = new LoadGenerator(callers);
         int port = Integer.parseInt(arguments[arguments.length - 1].substring(PORT.length()));
         try (ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
             while (true) {

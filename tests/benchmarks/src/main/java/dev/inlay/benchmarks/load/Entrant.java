@@ -1,7 +1,9 @@
 package dev.inlay.benchmarks.load;
 
 import dev.inlay.benchmarks.rig.MeasuredProcess;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A contender that is ready for some works. */
@@ -21,5 +23,10 @@ public interface Entrant {
     /** Returns the processes whose CPU time is reported. */
     default List<MeasuredProcess> charged() {
         return sidecars();
+    }
+
+    /** Returns running totals by their unit, whose increase is reported for each call. */
+    default Map<String, Double> counters() throws IOException {
+        return Map.of();
     }
 }

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,7 @@ final class Run {
     private final String work;
     private final Pace pace;
     private final List<Double> rates = new ArrayList<>();
+    private final Map<String, List<Double>> counts = new TreeMap<>();
     private final List<Double> cpuMicros = new ArrayList<>();
     private final List<Double> latencyMicros = new ArrayList<>();
     private Duration underLoad = Duration.ZERO;
@@ -78,6 +82,7 @@ final class Run {
             warmUp = new Figure.WarmUp(underLoad, untilLimit || progress.isSteady());
             rates.clear();
             cpuMicros.clear();
+            counts.clear();
         });
     }
 
@@ -89,12 +94,15 @@ final class Run {
 
     void measureRate(Duration length) {
         attempt((entrant, calls) -> {
+            Map<String, Double> counted = entrant.counters();
             Duration before = sum(entrant.charged(), MeasuredProcess::cpuTime);
             Round round = calls.run(length);
             pace.awaitPause();
             Duration cpu = sum(entrant.charged(), MeasuredProcess::cpuTime).minus(before);
             underLoad = underLoad.plus(length);
             rates.add(round.rate());
+            entrant.counters().forEach((unit, total) -> counts.computeIfAbsent(unit, first -> new ArrayList<>())
+                    .add((total - counted.getOrDefault(unit, 0.0)) / round.calls()));
             if (!entrant.charged().isEmpty()) {
                 cpuMicros.add(cpu.toNanos() / 1e3 / round.calls());
             }
@@ -120,6 +128,17 @@ final class Run {
     /** Null if no process is charged, or after a failure. */
     @Nullable Figure cpuTime() {
         return load == null || cpuMicros.isEmpty() ? null : Figure.of(cpuMicros);
+    }
+
+    /** The units of {@link Entrant#counters}. */
+    Set<String> countedUnits() {
+        return counts.keySet();
+    }
+
+    /** Null if the contender has no such counter, or after a failure. */
+    @Nullable Figure count(String unit) {
+        List<Double> rounds = counts.get(unit);
+        return load == null || rounds == null ? null : Figure.of(rounds);
     }
 
     Figure latency() {

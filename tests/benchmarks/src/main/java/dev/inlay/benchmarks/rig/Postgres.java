@@ -1,6 +1,7 @@
 package dev.inlay.benchmarks.rig;
 
 import dev.inlay.testkit.process.FreePorts;
+import dev.inlay.testkit.process.TcpProxy;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.Connection;
@@ -8,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /** A PostgreSQL server that writes its log before it confirms a commit. */
 public final class Postgres implements AutoCloseable {
@@ -56,6 +58,29 @@ public final class Postgres implements AutoCloseable {
             throw new IOException("the database " + name + " cannot be created", e);
         }
         return "jdbc:postgresql://127.0.0.1:" + port() + "/" + name;
+    }
+
+    /** Returns a proxy that delays each request, as a network does, and reports it. */
+    public TcpProxy withLatency(Duration latency, Runnable onRequest) throws IOException {
+        TcpProxy network = TcpProxy.to(port());
+        network.alterRequests(bytes -> {
+            onRequest.run();
+            LockSupport.parkNanos(latency.toNanos());
+            return bytes;
+        });
+        return network;
+    }
+
+    /** Returns the bytes that all databases have written to the write-ahead log so far. */
+    public long walBytes() throws IOException {
+        try (Connection connection = server.getPostgresDatabase().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet position = statement.executeQuery("SELECT pg_current_wal_insert_lsn() - '0/0'")) {
+            position.next();
+            return position.getLong(1);
+        } catch (SQLException e) {
+            throw new IOException("the position in the write-ahead log cannot be read", e);
+        }
     }
 
     /** Returns the server with the processes of its connections. */

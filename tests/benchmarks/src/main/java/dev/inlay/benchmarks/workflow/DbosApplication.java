@@ -4,19 +4,12 @@ import dev.dbos.transact.DBOS;
 import dev.dbos.transact.config.DBOSConfig;
 import dev.dbos.transact.workflow.Workflow;
 import dev.inlay.benchmarks.load.Driver;
+import dev.inlay.benchmarks.rig.DbosSetup;
 import dev.inlay.benchmarks.rig.Postgres;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import javax.sql.DataSource;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
-import org.springframework.boot.jdbc.DataSourceBuilder;
 
 /** The driver with DBOS, without Spring's context and without metrics. The argument is the JDBC URL of its database. */
 final class DbosApplication {
@@ -27,32 +20,25 @@ final class DbosApplication {
     private DbosApplication() {}
 
     static Driver start(Rig rig, Postgres postgres) throws IOException {
-        Path libraries = rig.settings().repository().resolve("tests/benchmarks/target/dbos");
-        if (!Files.isDirectory(libraries)) {
-            throw new IllegalStateException("DBOS needs the jars in " + libraries + ", which the profile bench copies");
-        }
         return new Driver(
-                rig, Rig.Compilers.BOTH, libraries, DbosApplication.class, List.of(), postgres.newDatabase("dbos"));
+                rig,
+                Rig.Compilers.BOTH,
+                DbosSetup.libraries(rig),
+                DbosApplication.class,
+                List.of(),
+                postgres.newDatabase("dbos"));
     }
 
     public static void main(String[] arguments) {
-        DBOS dbos = new DBOS(DBOSConfig.defaults("benchmark").withDataSource(pool(arguments[0])));
+        // A connection for each caller: the pool of DBOS has 10, for which they would wait.
+        int connections = Settings.from(System.getenv()).concurrency() + SPARE_CONNECTIONS;
+        DBOS dbos =
+                new DBOS(DBOSConfig.defaults("benchmark").withDataSource(DbosSetup.pool(arguments[0], connections)));
         Sequence sequence = dbos.registerProxy(Sequence.class, new Steps(dbos));
         dbos.launch();
         // The handle of a start has the future of the workflow, while a look-up by its id would poll.
         BlockingCallers.serve(
                 arguments, size -> dbos.startWorkflow(() -> sequence.run(size)).getResult());
-    }
-
-    /** HikariCP with a connection for each caller: the pool of DBOS has 10, for which they would wait. */
-    private static DataSource pool(String url) {
-        DataSource pool =
-                DataSourceBuilder.create().url(url).username(Postgres.USER).build();
-        int size = Settings.from(System.getenv()).concurrency() + SPARE_CONNECTIONS;
-        // By name, because only this JVM has the class.
-        new Binder(new MapConfigurationPropertySource(Map.of("maximum-pool-size", size)))
-                .bind("", Bindable.ofInstance(pool));
-        return pool;
     }
 
     /** DBOS makes proxies of interfaces. */

@@ -1,0 +1,91 @@
+package dev.inlay.benchmarks.jdbcworkflow;
+
+import dev.inlay.benchmarks.load.Driver;
+import dev.inlay.benchmarks.load.Entrant;
+import dev.inlay.benchmarks.load.Load;
+import dev.inlay.benchmarks.load.Round;
+import dev.inlay.benchmarks.rig.MeasuredProcess;
+import dev.inlay.benchmarks.rig.Postgres;
+import dev.inlay.benchmarks.rig.Rig;
+import dev.inlay.testkit.process.TcpProxy;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** The instances of an application, which share a database and all have callers. What the server does in their turn counts for them. */
+final class Replicas implements Entrant {
+
+    private static final Duration LATENCY = Duration.ofMillis(1);
+
+    private final Postgres postgres;
+    private final MeasuredProcess server;
+    private final List<Driver> drivers = new ArrayList<>();
+    private final LongAdder requests = new LongAdder();
+
+    /** Starts one instance. */
+    interface Application {
+        Driver start(Rig rig, String jdbcUrl, int instances) throws IOException;
+    }
+
+    Replicas(Rig rig, Postgres postgres, int instances, Application application) throws IOException {
+        this.postgres = postgres;
+        this.server = postgres.processes();
+        TcpProxy network = rig.own(postgres.withLatency(LATENCY, requests::increment));
+        String url = postgres.newDatabase("orders").replace(":" + postgres.port() + "/", ":" + network.port() + "/");
+        while (drivers.size() < instances) {
+            drivers.add(application.start(rig, url, instances));
+        }
+    }
+
+    @Override
+    public @Nullable Load load(String work) {
+        List<Load> loads = drivers.stream()
+                .flatMap(driver -> Stream.ofNullable(driver.load(work)))
+                .toList();
+        return loads.isEmpty() ? null : new ConcurrentLoads(loads);
+    }
+
+    @Override
+    public List<MeasuredProcess> processes() {
+        return drivers.stream().flatMap(driver -> driver.processes().stream()).toList();
+    }
+
+    @Override
+    public List<MeasuredProcess> charged() {
+        return Stream.concat(processes().stream(), Stream.of(server)).toList();
+    }
+
+    @Override
+    public Map<String, Double> counters() throws IOException {
+        return Map.of("bytes of WAL", (double) postgres.walBytes(), "round trips", requests.doubleValue());
+    }
+
+    private record ConcurrentLoads(List<Load> loads) implements Load {
+
+        @Override
+        public Round run(Duration length) {
+            List<Round> rounds = Flux.fromIterable(loads)
+                    .flatMap(load -> Mono.fromCallable(() -> load.run(length)).subscribeOn(Schedulers.boundedElastic()))
+                    .toStream()
+                    .toList();
+            return new Round(
+                    rounds.stream().mapToLong(Round::calls).sum(),
+                    Collections.max(rounds.stream().map(Round::elapsed).toList()));
+        }
+
+        /** One instance gets all calls. */
+        @Override
+        public Duration latency(Duration length, int callsPerSecond) throws IOException {
+            return loads.get(0).latency(length, callsPerSecond);
+        }
+    }
+}

@@ -23,6 +23,9 @@ final class ActivityTable implements DatabaseService {
     /** The row is needed until the workflow has the result, and no paused instance can still run an attempt. */
     private static final Duration RETENTION = Duration.ofDays(7);
 
+    /** The time in a row is rounded up to this, so that storing the result seldom changes an indexed column, and so writes no index. */
+    private static final long AGE_STEP_MILLIS = 10_000;
+
     private static final List<String> DEFINITION = List.of(
             "CREATE TABLE {table} (app VARCHAR(255) NOT NULL, id VARCHAR(36) NOT NULL, task INT NOT NULL, done SMALLINT NOT NULL,"
                     + " result {large} NOT NULL, changed_at BIGINT NOT NULL, PRIMARY KEY (app, id)){options}",
@@ -112,7 +115,7 @@ final class ActivityTable implements DatabaseService {
     }
 
     private Map<String, Object> values(String key, int taskId, String result) {
-        long now = time.now().toEpochMilli();
+        long now = (time.now().toEpochMilli() / AGE_STEP_MILLIS + 1) * AGE_STEP_MILLIS;
         byte[] bytes = result.getBytes(StandardCharsets.UTF_8);
         return Map.of("app", app, "id", key, "task", taskId, "result", bytes, "now", now);
     }

@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +71,7 @@ final class ComponentRelay {
     private final AtomicLong bytesInProgress = new AtomicLong();
     private final AtomicInteger wakes = new AtomicInteger();
     private final Sinks.Empty<Void> stopped = Sinks.empty();
+    private final AtomicReference<Sinks.Empty<Void>> nextRound = new AtomicReference<>(Sinks.empty());
     private volatile boolean isStopping;
     private volatile boolean isTroubled;
 
@@ -100,7 +103,7 @@ final class ComponentRelay {
     /** Publishes what is in the table, now or after the round in progress. */
     void wake() {
         if (wakes.getAndIncrement() == 0) {
-            Mono.defer(this::round)
+            Mono.defer(this::signalledRound)
                     .repeat(() -> hasMore || wakes.addAndGet(-handledWakes) > 0)
                     .doFinally(signal -> {
                         if (isStopping && inProgress.isEmpty()) {
@@ -109,6 +112,11 @@ final class ComponentRelay {
                     })
                     .subscribe();
         }
+    }
+
+    /** Completes when a round has ended that begins after this call, which must be followed by a {@link #wake}. */
+    Mono<Void> endOfNextRound() {
+        return Objects.requireNonNull(nextRound.get()).asMono();
     }
 
     /** Completes when the events that can be published now are. */
@@ -161,9 +169,15 @@ final class ComponentRelay {
         return broker.apply(event.request()).timeout(PUBLISH_TIMEOUT, time.scheduler());
     }
 
+    private Mono<Void> signalledRound() {
+        // In this order, so that whoever gets the new signal causes another round.
+        handledWakes = wakes.get();
+        Sinks.Empty<Void> ended = nextRound.getAndSet(Sinks.empty());
+        return round().doOnTerminate(ended::tryEmitEmpty);
+    }
+
     private Mono<Void> round() {
         hasMore = false;
-        handledWakes = wakes.get();
         if (!lease.isHeld() || pausedUntil - time.nanoTime() > 0 || bytesInProgress.get() >= MAX_BYTES_IN_PROGRESS) {
             return Mono.empty();
         }

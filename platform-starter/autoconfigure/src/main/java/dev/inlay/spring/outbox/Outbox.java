@@ -205,7 +205,7 @@ public final class Outbox implements DatabaseService {
             @Override
             public Mono<Boolean> mayHave(String instanceId) {
                 return Flux.fromIterable(relays)
-                        .concatMap(relay -> relay.mayHave(DESTINATION, instanceId))
+                        .concatMap(relay -> relay.mayHaveWorkflow(instanceId))
                         .any(has -> has);
             }
         };

@@ -1,8 +1,6 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.concurrent.Limiter;
-import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.VacuumSettings;
 import dev.inlay.internal.sql.VacuumWatch;
@@ -54,11 +52,8 @@ final class OutboxRelay {
     private final Predicate<String> isInMemory;
     private final Map<String, ComponentRelay> components = new ConcurrentHashMap<>();
     private final SendingOrder inMemory = new SendingOrder();
-    private final RecentKeys recentWorkflows;
+    private final WorkflowLookups workflows;
     private final JobChangeOrder jobs;
-
-    /** One at a time, so that they leave the pool to the application, and a thread to the relay. */
-    private final Limiter lookups = new Limiter("the lookups in the outbox", 1, new QueueLimit(1_000, 1 << 20));
 
     private final Disposable.Composite timers = Disposables.composite();
     private volatile List<OutboxTable.Group> groups = List.of();
@@ -98,7 +93,7 @@ final class OutboxRelay {
         this.route = new OutboxRoute(database, table, lease, relayed, time);
         this.broker = broker;
         this.time = time;
-        this.recentWorkflows = new RecentKeys(time);
+        this.workflows = new WorkflowLookups(table, time);
         this.jobs = new JobChangeOrder(
                 table, () -> component(JobChanges.DESTINATION).wake(), time);
         this.pollInterval = settings.pollInterval();
@@ -203,18 +198,12 @@ final class OutboxRelay {
                 : inMemory.inTurn(workflow, Mono.defer(() -> broker.apply(event)));
     }
 
-    /** Whether a committed event with this key waits. If the table does not tell in time, whether this instance has just committed one. */
-    Mono<Boolean> mayHave(String pubsub, String key) {
-        if (isInMemory.test(pubsub)) {
-            return Mono.just(inMemory.has(key));
+    /** See {@link WorkflowOutbox#mayHave}. */
+    Mono<Boolean> mayHaveWorkflow(String id) {
+        if (isInMemory.test(WorkflowOutbox.DESTINATION)) {
+            return Mono.just(inMemory.has(id));
         }
-        if (state != TableState.READY) {
-            return Mono.just(false);
-        }
-        // Detached from the caller, whose reactive transaction has rows that are not committed.
-        return SideCalls.detached(() -> lookups.run(key.length(), table.has(pubsub, key)))
-                .timeout(MAX_LOOKUP, time.scheduler())
-                .onErrorResume(unknown -> Mono.just(recentWorkflows.has(key)));
+        return state == TableState.READY ? workflows.mayHave(id) : Mono.just(false);
     }
 
     private void committed(PublishRequest event) {
@@ -222,7 +211,7 @@ final class OutboxRelay {
         jobs.remember(event);
         String workflow = workflowOf(event);
         if (workflow != null) {
-            recentWorkflows.add(workflow);
+            workflows.committed(workflow, component(event.pubsub()).endOfNextRound());
         }
         component(event.pubsub()).wake();
     }

@@ -34,6 +34,9 @@ final class OutboxTable {
     /** The size of the events that are read at a time. A larger event is read alone. */
     static final int BATCH_BYTES = 4 * 1024 * 1024;
 
+    /** A full batch of events up to this size is within its limit. */
+    private static final int SMALL_BYTES = BATCH_BYTES / BATCH;
+
     private static final String COLUMNS = "id, topic, message_key, content_type, metadata, data";
 
     private static final int MAX_ERROR_LENGTH = 1000;
@@ -83,7 +86,8 @@ final class OutboxTable {
         }
     }
 
-    private record Size(long id, long bytes) {}
+    /** @param event null if it is not small, and so has not been read yet */
+    private record Found(long id, long bytes, @Nullable StoredEvent event) {}
 
     private final SqlDatabase database;
     private final String app;
@@ -230,14 +234,14 @@ final class OutboxTable {
         return read(pubsub, sql.toString(), values);
     }
 
-    Mono<Boolean> has(String pubsub, String key) {
-        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub, "passed", 0L, "key", key));
+    /** Those of the keys for which an event waits that is not rejected. */
+    Mono<List<String>> keysWithEvents(String pubsub, List<String> keys) {
+        Map<String, Object> values = new HashMap<>(Map.of("app", app, "pubsub", pubsub, "passed", 0L, "keys", keys));
         return database.query(
-                        "SELECT COUNT(*) AS events" + from(0) + " AND message_key = :key"
-                                + floor.condition(pubsub, values),
-                        values,
-                        row -> row.number("events"))
-                .map(counts -> counts.get(0) > 0);
+                "SELECT DISTINCT message_key" + from(0) + " AND message_key IN (:keys)"
+                        + floor.condition(pubsub, values),
+                values,
+                row -> row.text("message_key"));
     }
 
     /** Whether any event waits, rejected or not. */
@@ -283,27 +287,42 @@ final class OutboxTable {
                 + " WHERE app = :app AND pubsub = :pubsub AND " + others + " AND message_key <> '')";
     }
 
-    /** Reads the sizes first, because a driver may load a whole result before it returns a row. */
+    /** Of large events it reads the sizes first, because a driver may load a whole result before it returns a row. */
     private Mono<Batch> read(String pubsub, String from, Map<String, ?> values) {
         return database.product()
-                .flatMap(product -> database.query(
-                        "SELECT id, " + size(product) + " AS bytes" + from + " ORDER BY id " + limit(product),
-                        values,
-                        row -> new Size(row.number("id"), row.number("bytes"))))
-                .flatMap(sizes -> sizes.isEmpty() ? Mono.just(new Batch(List.of(), 0)) : load(pubsub, sizes));
+                .flatMap(product ->
+                        database.query(selectSmall(product) + from + " ORDER BY id " + limit(product), values, row -> {
+                            long bytes = row.number("bytes");
+                            return new Found(row.number("id"), bytes, bytes <= SMALL_BYTES ? event(pubsub, row) : null);
+                        }))
+                .flatMap(found -> load(pubsub, found));
     }
 
-    private Mono<Batch> load(String pubsub, List<Size> sizes) {
+    private static String selectSmall(String product) {
+        String ifSmall = ", CASE WHEN " + size(product) + " <= " + SMALL_BYTES;
+        return "SELECT id, " + size(product) + " AS bytes, topic, message_key, content_type" + ifSmall
+                + " THEN metadata END AS metadata" + ifSmall + " THEN data END AS data";
+    }
+
+    private Mono<Batch> load(String pubsub, List<Found> found) {
         List<Long> ids = new ArrayList<>();
+        List<StoredEvent> small = new ArrayList<>();
         long bytes = 0;
-        for (Size size : sizes) {
-            bytes += size.bytes();
+        for (Found each : found) {
+            bytes += each.bytes();
             if (bytes > BATCH_BYTES && !ids.isEmpty()) {
                 break;
             }
-            ids.add(size.id());
+            ids.add(each.id());
+            StoredEvent event = each.event();
+            if (event != null) {
+                small.add(event);
+            }
         }
-        long last = ids.size() < sizes.size() || ids.size() == BATCH ? ids.get(ids.size() - 1) : 0;
+        long last = ids.size() < found.size() || ids.size() == BATCH ? ids.get(ids.size() - 1) : 0;
+        if (small.size() == ids.size()) {
+            return Mono.just(new Batch(small, last));
+        }
         return database.query(
                         "SELECT " + COLUMNS + " FROM " + name + " WHERE id IN (:ids) ORDER BY id",
                         Map.of("ids", ids),

@@ -113,6 +113,15 @@ class LargeEventsTests {
     }
 
     @Test
+    void small_events_keep_their_place_among_large_ones() {
+        new JdbcTemplate(source).update("UPDATE inlay_outbox SET data = SUBSTRING(data, 1, 1) WHERE MOD(id, 3) > 0");
+
+        relay(Mono.empty()).wake();
+
+        assertAllPublished();
+    }
+
+    @Test
     void rejected_events_are_retried_past_the_first_batch() {
         new JdbcTemplate(source).update("UPDATE inlay_outbox SET rejected = 1");
 

@@ -198,7 +198,9 @@ class PostgresOutboxTests {
             for (int round = 0; round < 15; round++) {
                 assertThat(buffers(reader, () -> {
                             assertThat(next(table, "pubsub")).containsExactly("new");
-                            assertThat(table.has("pubsub", "key").block(LIMIT)).isTrue();
+                            assertThat(table.keysWithEvents("pubsub", List.of("key", "other"))
+                                            .block(LIMIT))
+                                    .containsExactly("key");
                             assertThat(table.hasEvents("pubsub").block(LIMIT)).isTrue();
                             assertThat(table.topicsWithEvents("pubsub", List.of("new", "done"))
                                             .block(LIMIT))

@@ -17,6 +17,11 @@ public final class StartOptions {
     /** The name of the tag in which {@link #queueKey} stores its key. */
     public static final String QUEUE_KEY = "inlay.queue-key";
 
+    /** The name of the tag in which {@link #priority} stores the priority. */
+    public static final String QUEUE_PRIORITY = "inlay.queue-priority";
+
+    private static final int MAX_PRIORITY = 100;
+
     private final String id;
     private final Map<String, String> tags;
     private final @Nullable Instant startTime;
@@ -117,6 +122,22 @@ public final class StartOptions {
      */
     public StartOptions queueKey(String key) {
         return tag(QUEUE_KEY, key);
+    }
+
+    /**
+     * Returns a copy of these options with a priority in the queue that {@link Workflow#queue} names. The queue admits
+     * the pending workflows with the highest priority first, also among those that have the same {@link #queueKey}.
+     *
+     * @param priority the priority, from 0 to 100. The default is 0
+     * @return the new options
+     * @throws IllegalArgumentException if the priority is out of range
+     */
+    public StartOptions priority(int priority) {
+        if (priority < 0 || priority > MAX_PRIORITY) {
+            throw new IllegalArgumentException(
+                    "the priority is " + priority + " (expected: 0 to " + MAX_PRIORITY + ")");
+        }
+        return tag(QUEUE_PRIORITY, Integer.toString(priority));
     }
 
     /**

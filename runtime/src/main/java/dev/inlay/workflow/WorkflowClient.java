@@ -309,6 +309,9 @@ public interface WorkflowClient {
      * attempts of that step. Otherwise, as after a compensation, the workflow starts over and repeats all steps, with
      * new {@linkplain ActivityContext#idempotencyKey idempotency keys}.
      *
+     * <p>A workflow with a {@linkplain Workflow#queue queue} needs a free slot to continue. The call waits for one, and
+     * fails with {@code UNAVAILABLE} after 30 seconds.
+     *
      * @param id the id of the workflow
      * @param mayStartOver whether steps that have succeeded may run again
      * @return a {@code Mono} that completes when the retry is stored

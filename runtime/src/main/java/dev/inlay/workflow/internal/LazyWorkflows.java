@@ -8,9 +8,12 @@ import dev.inlay.block.BlockInstance;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.StoredContext;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -25,6 +28,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     private volatile @Nullable Duration drainTimeout;
     private volatile boolean requiresSigning;
     private volatile @Nullable StoredContext stored;
+    private volatile Function<Run, @Nullable QueueRoute> queueRoutes = run -> null;
 
     LazyWorkflows(BlockContext context, WorkflowSettings settings) {
         this.context = context;
@@ -67,7 +71,13 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
             BlockClients clients = Objects.requireNonNull(blocks);
             RuntimeActors actors = clients.client(RuntimeActors.class);
             actors.checkAvailable();
-            created = new WorkflowEngine(context, settings, policies, actors, clients.client(ActorRegistry.class));
+            created = new WorkflowEngine(
+                    context,
+                    settings,
+                    policies,
+                    actors,
+                    clients.client(ActorRegistry.class),
+                    run -> queueRoutes.apply(run));
             engine = created;
         }
         return created;
@@ -76,6 +86,11 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     /** Says what workflows keep of the context of their starter. To be called before one is started. */
     public void store(StoredContext values) {
         stored = values;
+    }
+
+    /** Says which queue a workflow has. An outbox can send starts before the engine has its worker. */
+    public void setQueueRoutes(Function<Run, @Nullable QueueRoute> routes) {
+        queueRoutes = routes;
     }
 
     public StoredContext storedContext() {

@@ -1,10 +1,21 @@
 package dev.inlay.workflow.internal;
 
+import com.google.protobuf.Message;
 import dev.inlay.actor.ActorKey;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.QueueRequest;
+import dev.inlay.protocol.internal.workflow.ReservationRequest;
+import dev.inlay.protocol.internal.workflow.Ticket;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.Run;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Calls the actors of queues, each of which is a semaphore whose waiters are stored. Calls can be repeated without harm. Thread-safe. */
@@ -19,11 +30,16 @@ public final class Queues {
     /** Admits those whose time has come. */
     static final String ADVANCE = "AdvanceQueue";
 
+    static final String RESERVE = "ReservePlaces";
+    static final String CANCEL_RESERVATION = "CancelReservation";
+
+    private final Function<Run, @Nullable QueueRoute> routes;
     private final ActorTypes types;
     private final Messenger messenger;
     private final TimeSource time;
 
-    Queues(ActorTypes types, Messenger messenger, TimeSource time) {
+    Queues(Function<Run, @Nullable QueueRoute> routes, ActorTypes types, Messenger messenger, TimeSource time) {
+        this.routes = routes;
         this.types = types;
         this.messenger = messenger;
         this.time = time;
@@ -51,12 +67,57 @@ public final class Queues {
         return call(queueId, ADVANCE, QueueRequest.getDefaultInstance()).then();
     }
 
+    /** Null unless this instance has the class of the workflow, and that has a queue. */
+    @Nullable QueueRoute routeOf(Run run) {
+        return routes.apply(run);
+    }
+
+    /** Reserves places in their order, with one attempt. Returns the tickets that have a permit: none if the host is of a release without reservations. */
+    Flux<Ticket> reserve(String queueId, List<QueueRequest> places) {
+        return attempt(
+                        queueId,
+                        RESERVE,
+                        ReservationRequest.newBuilder().addAllPlaces(places).build())
+                .onErrorComplete(error -> String.valueOf(error.getMessage()).endsWith(RESERVE))
+                .flatMap(response -> response.body().toBytes(places.size()))
+                .flatMapMany(permits -> Flux.range(0, permits.length).filter(i -> permits[i] == 1))
+                .map(i -> places.get(i).getTicket());
+    }
+
+    /** Never fails, because the checks of the queue also remove a reservation. */
+    Mono<Void> cancelReservations(QueueRoute route, Ticket ticket) {
+        return Flux.fromIterable(route.gates())
+                .flatMap(gate -> attempt(gate.id(), CANCEL_RESERVATION, gate.request(ticket, 0))
+                        .onErrorComplete())
+                .then();
+    }
+
+    /** No code runs for a termination, so this returns the permits. If it fails, a check of the queue does. */
+    void terminated(Run run) {
+        QueueRoute route = routeOf(run);
+        if (route != null) {
+            Handoff.leaveThread(time.detachedScheduler())
+                    .thenMany(Flux.fromIterable(route.gates()))
+                    .flatMap(gate -> leave(gate.id(), gate.request(QueueRoute.ticketOf(run), 0))
+                            .onErrorComplete())
+                    .subscribe();
+        }
+    }
+
     private Mono<InvokeResponse> call(String queueId, String method, QueueRequest request) {
+        return retried(attempt(queueId, method, request), Workflows.MAX_WAIT);
+    }
+
+    /** Repeats a call with a back-off, for at most this time. */
+    <T> Mono<T> retried(Mono<T> call, Duration limit) {
         return Mono.defer(() -> {
             long start = time.nanoTime();
-            return messenger
-                    .call(new ActorKey(types.queues(), queueId), method, MessageHeaders.empty(), request)
-                    .retryWhen(messenger.untilAnswered(() -> time.since(start).compareTo(Workflows.MAX_WAIT) < 0));
+            return call.retryWhen(
+                    messenger.untilAnswered(() -> time.since(start).compareTo(limit) < 0));
         });
+    }
+
+    private Mono<InvokeResponse> attempt(String queueId, String method, Message request) {
+        return messenger.call(new ActorKey(types.queues(), queueId), method, MessageHeaders.empty(), request);
     }
 }

@@ -9,12 +9,15 @@ import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.activation.Activation;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.search.Indexer;
 import dev.inlay.workflow.internal.search.StoredWorkflows;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -49,10 +52,12 @@ public final class WorkflowEngine {
             WorkflowSettings settings,
             AccessPolicies policies,
             RuntimeActors actors,
-            ActorRegistry registry) {
+            ActorRegistry registry,
+            Function<Run, @Nullable QueueRoute> queueRoutes) {
         TimeSource time = context.time();
         ActorTypes types = new ActorTypes(context.app());
-        this.observer = new WorkflowObserver(context.telemetry(), context.maxBodySize(), time);
+        this.observer =
+                new WorkflowObserver(context.telemetry(), context.maxBodySize(), run -> queues().terminated(run), time);
         this.workers = new Workers(new WorkerStreams(this::workersChanged, this::deliverLate, time));
         this.diagnosis = new Diagnosis(actors, types, workers, time);
         this.stuck = new StuckWorkflows(observer.listener(), this::isLoaded, time);
@@ -111,9 +116,9 @@ public final class WorkflowEngine {
             hosts.put(types.permits(), new PermitHost(actors, time));
         }
         this.hosting = new Hosting(registry, new ActorHosts(Map.copyOf(hosts), access), actors, time);
-        this.client = new Workflows(actors, types, messenger, workflows, hosting, watchers, observer, time);
+        this.queues = new Queues(queueRoutes, types, messenger, time);
+        this.client = new Workflows(actors, types, messenger, queues, workflows, hosting, watchers, observer, time);
         this.retention = new RetentionSweep(stored, client, executor, reminders, time);
-        this.queues = new Queues(types, messenger, time);
         this.hostQueues = () -> hosting.add(types.queues(), new QueueHost(actors, reminders, queues, client, time));
     }
 

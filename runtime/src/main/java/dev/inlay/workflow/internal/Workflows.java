@@ -58,6 +58,8 @@ public final class Workflows {
     private final RuntimeActors actors;
     private final ActorTypes types;
     private final Messenger messenger;
+    private final QueuedStarts queuedStarts;
+    private final QueuedRetries queuedRetries;
     private final WorkflowHost host;
     private final Hosting hosting;
     private final StatusWatchers watchers;
@@ -69,6 +71,7 @@ public final class Workflows {
             RuntimeActors actors,
             ActorTypes types,
             Messenger messenger,
+            Queues queues,
             WorkflowHost host,
             Hosting hosting,
             StatusWatchers watchers,
@@ -82,6 +85,8 @@ public final class Workflows {
         this.watchers = watchers;
         this.observer = observer;
         this.time = time;
+        this.queuedRetries = new QueuedRetries(queues, time);
+        this.queuedStarts = new QueuedStarts(queues, this, failureAfterClose(), time);
     }
 
     public static boolean hasEnded(WorkflowMetadata status) {
@@ -118,6 +123,15 @@ public final class Workflows {
 
     /** Sends a start, a raised event, or one {@link WithStart}. The workflow recognizes a repetition. */
     public Mono<Void> send(String instanceId, HistoryEvent event) {
+        return queuedStarts.send(event, delivery(instanceId, event));
+    }
+
+    /** The same for concurrent starts that must get their places in a queue in the order of their subscriptions. */
+    public Mono<Void> sendInOrder(String instanceId, HistoryEvent event) {
+        return queuedStarts.sendInOrder(event, delivery(instanceId, event));
+    }
+
+    private Mono<Void> delivery(String instanceId, HistoryEvent event) {
         if (WithStart.isPacked(event)) {
             return observer.operation(
                     WorkflowObserver.ADD_EVENT, patiently(messenger.deliverWithStart(instanceId, event)));
@@ -264,7 +278,9 @@ public final class Workflows {
     /** Runs a failed workflow again under its id: see {@link RetryPlan}. */
     public Mono<Void> retry(String instanceId, boolean mayStartOver) {
         return read(instanceId)
-                .flatMap(instance -> patiently(messenger.retry(new RetryPlan(instance).failedRun(mayStartOver))));
+                .map(RetryPlan::new)
+                .flatMap(plan -> queuedRetries.retry(
+                        instanceId, plan, patiently(messenger.retry(plan.failedRun(mayStartOver)))));
     }
 
     /** Empty if there is no such workflow. Activates nothing, and needs no worker. */

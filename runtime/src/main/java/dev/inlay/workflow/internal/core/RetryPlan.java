@@ -227,6 +227,10 @@ public final class RetryPlan {
                         copy.getExecutionStartedBuilder().setInlayIsRetried(true);
                 start.getWorkflowInstanceBuilder().setExecutionId(next.getExecutionId());
                 start.getInlayNotesBuilder().setFirstExecutionId(run.firstExecutionId());
+                if (hasEnteredQueue()) {
+                    // The failed run may still be returning the permits of its own ticket.
+                    start.getInlayNotesBuilder().setTicket(Events.executionId(next));
+                }
             } else if (events.isEmpty()
                     && event.hasWorkflowStarted()
                     && run.firstExecutionId().equals(run.executionId())) {
@@ -245,6 +249,13 @@ public final class RetryPlan {
             events.remove(events.size() - 1);
         }
         return events;
+    }
+
+    private boolean hasEnteredQueue() {
+        return !run.start().getInlayNotes().getTicket().isEmpty()
+                || kept.stream()
+                        .anyMatch(event ->
+                                event.getWorkflowStarted().getInlayNotes().getIsAdmitted());
     }
 
     /** The idempotency key follows from it. The executor's ids end with a colon and the id of the first attempt. */

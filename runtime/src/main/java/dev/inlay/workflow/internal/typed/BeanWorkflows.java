@@ -66,6 +66,7 @@ public final class BeanWorkflows {
         all.add(QueueActivities.bean(block));
         ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog.codec());
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);
+        block.setQueueRoutes(catalog::queueRouteOf);
         workflows.forEach(recorder::proxy);
         return new BeanWorker(catalog, executions, activities, new CrashLoops(block.context()), block);
     }

@@ -4,6 +4,8 @@ import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowContext;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.Run;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -156,6 +158,15 @@ final class Catalog {
     /** Null if the workflow has no queue. */
     @Nullable QueueSettings queueOf(WorkflowClass type) {
         return queues.get(type.queue());
+    }
+
+    /** By the highest version of the class. Null if there is none, or if it has no queue. */
+    @Nullable QueueRoute queueRouteOf(Run run) {
+        WorkflowClass type = queues.isEmpty() ? null : find(run.name(), "");
+        QueueSettings settings = type == null ? null : queueOf(type);
+        return type == null || settings == null
+                ? null
+                : settings.route(type.queue(), run.start().getTagsMap());
     }
 
     boolean hosts(String name) {

@@ -1,10 +1,11 @@
 package dev.inlay.workflow.internal.typed;
 
-import dev.inlay.protocol.internal.workflow.QueueRequest;
 import dev.inlay.protocol.internal.workflow.Ticket;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** The activities by which a workflow enters and leaves the actor of a queue. */
@@ -14,9 +15,10 @@ interface QueueActivities {
     ActivityMethod ENTER = ActivityMethod.named(QueueActivities.class, "enter");
     ActivityMethod LEAVE = ActivityMethod.named(QueueActivities.class, "leave");
 
-    /** Returns whether the workflow is admitted at once. */
+    /** Returns whether the workflow is admitted at once. The tasks of 89d4ba38 have no priority. */
     @Activity(value = WorkflowClass.RESERVED_PREFIX + "enter-queue", attempts = Activity.UNLIMITED)
-    Mono<Boolean> enter(String queueId, String ticketId, int concurrency, long intervalMicros);
+    Mono<Boolean> enter(
+            String queueId, String ticketId, int concurrency, long intervalMicros, @Nullable Integer priority);
 
     /** Both limits are 0 if the settings have none any more. */
     @Activity(WorkflowClass.RESERVED_PREFIX + "leave-queue")
@@ -25,26 +27,32 @@ interface QueueActivities {
     static ActivityBean bean(LazyWorkflows block) {
         QueueActivities bean = new QueueActivities() {
             @Override
-            public Mono<Boolean> enter(String queueId, String ticketId, int concurrency, long intervalMicros) {
-                return block.engine().queues().enter(queueId, request(ticketId, concurrency, intervalMicros));
+            public Mono<Boolean> enter(
+                    String queueId, String ticketId, int concurrency, long intervalMicros, @Nullable Integer priority) {
+                return block.engine()
+                        .queues()
+                        .enter(
+                                queueId,
+                                new QueueRoute.Gate(queueId, concurrency, intervalMicros)
+                                        .request(ticket(ticketId), priority == null ? 0 : priority));
             }
 
             @Override
             public Mono<Void> leave(String queueId, String ticketId, int concurrency, long intervalMicros) {
-                return block.engine().queues().leave(queueId, request(ticketId, concurrency, intervalMicros));
+                return block.engine()
+                        .queues()
+                        .leave(
+                                queueId,
+                                new QueueRoute.Gate(queueId, concurrency, intervalMicros).request(ticket(ticketId), 0));
             }
         };
         return new ActivityBean(QueueActivities.class, bean, method -> null);
     }
 
-    private static QueueRequest request(String ticketId, int concurrency, long intervalMicros) {
-        QueueRequest.Builder request = QueueRequest.newBuilder()
-                .setTicket(Ticket.newBuilder()
-                        .setInstanceId(Attempt.current().workflowId())
-                        .setId(ticketId));
-        if (concurrency > 0 || intervalMicros > 0) {
-            request.getLimitsBuilder().setConcurrency(concurrency).setIntervalMicros(intervalMicros);
-        }
-        return request.build();
+    private static Ticket ticket(String id) {
+        return Ticket.newBuilder()
+                .setInstanceId(Attempt.current().workflowId())
+                .setId(id)
+                .build();
     }
 }

@@ -3,26 +3,22 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
-import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.internal.Queues;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.QueueRoute.Gate;
 import dev.inlay.workflow.internal.core.Run;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps before and after the code of a workflow that has a queue. It takes the permit of its key first, so that those that wait for a busy
- * key hold up no others. A replay follows the history instead of the settings. Only for the code of the workflow.
+ * The steps before and after the code of a workflow that has a queue. A replay follows the history instead of the settings. Only for the
+ * code of the workflow.
  */
 final class QueueEntry {
-
-    /** One actor to pass. */
-    private record Gate(String id, int concurrency, long intervalMicros) {}
 
     private final Run run;
     private final Journal journal;
@@ -31,7 +27,9 @@ final class QueueEntry {
     private final JsonCodec codec;
 
     /** By today's settings. */
-    private final List<Gate> gates = new ArrayList<>();
+    private final List<Gate> gates;
+
+    private final int priority;
 
     /** The index of the next one of {@link #gates} to pass. */
     private int nextGate;
@@ -54,23 +52,11 @@ final class QueueEntry {
         this.codec = codec;
         this.permits = new ArrayList<>(run.start().getInlayNotes().getPermitsList());
         this.hasEntered = !run.start().getInlayNotes().getTicket().isEmpty();
-        String key = run.start().getTagsMap().get(StartOptions.QUEUE_KEY);
-        if (settings == null) {
-            return;
-        }
-        if (key != null && settings.perKey() > 0) {
-            gates.add(new Gate(idOf(queue.length() + ":" + queue + key), settings.perKey(), 0));
-        }
-        if (settings.concurrency() > 0 || !settings.interval().isZero()) {
-            gates.add(new Gate(
-                    idOf(queue), settings.concurrency(), settings.interval().toNanos() / 1_000));
-        }
+        QueueRoute route =
+                settings == null ? null : settings.route(queue, run.start().getTagsMap());
+        this.gates = route == null ? List.of() : route.gates();
+        this.priority = route == null ? 0 : route.priority();
         nextGate = hasEntered || run.start().getInlaySkipsQueue() ? gates.size() : 0;
-    }
-
-    /** Names and keys can have characters that the id of an actor cannot. */
-    private static String idOf(String name) {
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /**
@@ -120,8 +106,10 @@ final class QueueEntry {
             }
         }
         permits.add(gate.id());
-        Outcome entered = call(QueueActivities.ENTER, gate);
-        String admission = Queues.admission(gate.id(), run.ticket());
+        Outcome entered = call(
+                QueueActivities.ENTER, gate.id(), run.ticket(), gate.concurrency(), gate.intervalMicros(), priority);
+        // A resumed retry has another ticket than the run that has entered.
+        String admission = Queues.admission(gate.id(), run.firstExecutionId());
         cancellation.waitUnlessInterrupted(
                 () -> entered.isDone() && (entered.json().equals("true") || admissions.contains(admission)));
         cancellation.throwIfInterrupted();
@@ -133,13 +121,12 @@ final class QueueEntry {
 
     /** Today's limits reach the queue in this way also if no further workflow enters it. */
     private void leave(String id) {
-        call(
-                QueueActivities.LEAVE,
-                gates.stream().filter(gate -> gate.id().equals(id)).findFirst().orElse(new Gate(id, 0, 0)));
+        Gate gate =
+                gates.stream().filter(each -> each.id().equals(id)).findFirst().orElse(new Gate(id, 0, 0));
+        call(QueueActivities.LEAVE, id, run.ticket(), gate.concurrency(), gate.intervalMicros());
     }
 
-    private Outcome call(ActivityMethod activity, Gate gate) {
-        Object[] arguments = {gate.id(), run.ticket(), gate.concurrency(), gate.intervalMicros()};
+    private Outcome call(ActivityMethod activity, Object... arguments) {
         return tasks.ownActivity(activity, activity.signature().writeArguments(arguments, codec));
     }
 

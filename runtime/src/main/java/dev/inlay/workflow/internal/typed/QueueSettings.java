@@ -1,8 +1,13 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.time.Durations;
+import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.internal.core.QueueChange;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record QueueSettings(int concurrency, int perKey, Duration interval) {
 
+    private static final Pattern PRIORITY = Pattern.compile("\\d{1,2}|100");
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,5})/(\\d*)([smh])");
 
     /**
@@ -28,6 +34,27 @@ public record QueueSettings(int concurrency, int perKey, Duration interval) {
                 limit("concurrency", concurrency),
                 limit("per-key", perKey),
                 rate == null ? Duration.ZERO : interval(rate));
+    }
+
+    /** @param tags those of the workflow's start */
+    QueueRoute route(String queue, Map<String, String> tags) {
+        String key = tags.get(StartOptions.QUEUE_KEY);
+        // Other clients can set any tag.
+        String priority = tags.getOrDefault(StartOptions.QUEUE_PRIORITY, "");
+        return new QueueRoute(
+                queue,
+                key != null && perKey > 0
+                        ? new QueueRoute.Gate(idOf(queue.length() + ":" + queue + key), perKey, 0)
+                        : null,
+                concurrency > 0 || !interval.isZero()
+                        ? new QueueRoute.Gate(idOf(queue), concurrency, interval.toNanos() / 1_000)
+                        : null,
+                PRIORITY.matcher(priority).matches() ? Integer.parseInt(priority) : 0);
+    }
+
+    /** Names and keys can have characters that the id of an actor cannot. */
+    private static String idOf(String name) {
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     private static int limit(String name, @Nullable Integer value) {

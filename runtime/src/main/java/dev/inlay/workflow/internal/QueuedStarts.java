@@ -1,0 +1,208 @@
+package dev.inlay.workflow.internal;
+
+import com.google.protobuf.Timestamp;
+import dev.inlay.internal.concurrent.Batcher;
+import dev.inlay.internal.delivery.Backoff;
+import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
+import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.QueueRequest;
+import dev.inlay.protocol.internal.workflow.Ticket;
+import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
+import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.core.QueueProgress;
+import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.WithStart;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Gives workflows their places in a queue in the order of their starts. Workflows enter their queue by an activity, on any instance and at any
+ * time after the start, so the sender of a start reserves the place. Thread-safe.
+ */
+final class QueuedStarts {
+
+    /** Of the starts whose places are reserved with one call. */
+    private static final int BATCH_COUNT = 200;
+
+    private static final int MAX_CALLS = 32;
+    private static final Backoff POLL = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1), 2);
+
+    /** How long later starts wait for a reservation that fails. After that, the order of the outbox is lost. */
+    private static final Duration MAX_OUTAGE = Duration.ofHours(1);
+
+    private final Queues queues;
+    private final Workflows workflows;
+    private final Mono<Void> closed;
+    private final TimeSource time;
+
+    /** By the names of the queues. */
+    private final Map<String, Batcher<Start>> batchers = new ConcurrentHashMap<>();
+
+    /** @param isConditional whether the start travels with a signal or an update, and has no effect if a run is open */
+    private record Start(
+            Ticket ticket, QueueRoute route, Timestamp createdAt, boolean isConditional, AtomicBoolean isReserved) {}
+
+    /** @param closed fails when the engine closes */
+    QueuedStarts(Queues queues, Workflows workflows, Mono<Void> closed, TimeSource time) {
+        this.queues = queues;
+        this.workflows = workflows;
+        this.closed = closed;
+        this.time = time;
+    }
+
+    /**
+     * Reserves a place during the delivery of an event, if that starts a workflow with a queue. So the workflow is ahead of all that are started
+     * after this has completed. A start does not fail because its queue cannot be reached.
+     */
+    Mono<Void> send(HistoryEvent event, Mono<Void> delivery) {
+        Start start = startIn(event);
+        if (start == null) {
+            return delivery;
+        }
+        Mono<Void> attempt = reserve(List.of(start)).onErrorResume(error -> workflows
+                .read(start.ticket().getInstanceId())
+                .flatMap(stored ->
+                        QueueProgress.of(start.ticket(), stored).mayStillEnter() ? Mono.error(error) : Mono.empty()));
+        Mono<Void> reservation = bestEffort(queues.retried(attempt, Workflows.MAX_WAIT));
+        // A conditional start must look for an open run before it has begun one.
+        return cancelIfUnused(start, start.isConditional() ? reservation.then(delivery) : both(reservation, delivery))
+                .onErrorResume(error -> Refusal.of(error) == Refusal.EXISTS, exists -> bestEffort(
+                                awaitEntry(start.ticket().getInstanceId()))
+                        .then(Mono.error(exists)));
+    }
+
+    /** A refusal waits for the reservation, which it must cancel. */
+    private static Mono<Void> both(Mono<Void> reservation, Mono<Void> delivery) {
+        return Mono.zip(reservation.thenReturn(true), delivery.materialize(), (reserved, outcome) -> outcome)
+                .dematerialize();
+    }
+
+    private Mono<Void> bestEffort(Mono<Void> work) {
+        return Mono.firstWithSignal(
+                work.timeout(Workflows.MAX_WAIT, time.scheduler()).onErrorComplete(), closed);
+    }
+
+    /** The caller may be repeating a start whose sender has crashed between the delivery and the reservation. */
+    private Mono<Void> awaitEntry(String instanceId) {
+        return Mono.defer(() -> workflows.read(instanceId))
+                .filter(stored -> {
+                    Run run = stored.run();
+                    return run == null
+                            || run.start().hasScheduledStartTimestamp()
+                            || !QueueProgress.of(QueueRoute.ticketOf(run), stored)
+                                    .mayStillEnter();
+                })
+                .repeatWhenEmpty(attempts -> attempts.concatMap(count -> time.pause(POLL.after(count.intValue() + 1))))
+                .then();
+    }
+
+    /**
+     * The same for a sender that does not wait for one start before the next, as an outbox. Places are reserved in the order of the subscriptions,
+     * even of those that are cancelled, and then the deliveries run concurrently.
+     */
+    Mono<Void> sendInOrder(HistoryEvent event, Mono<Void> delivery) {
+        Start start = startIn(event);
+        return start == null
+                ? delivery
+                : batchers.computeIfAbsent(start.route().queue(), this::newBatcher)
+                        .add(start)
+                        .then(cancelIfUnused(start, delivery));
+    }
+
+    private Batcher<Start> newBatcher(String queue) {
+        return Batcher.<Start>builder(
+                        "the queue '" + queue + "'",
+                        start -> start.ticket().getSerializedSize(),
+                        starts -> Mono.firstWithSignal(closed, queues.retried(reserve(starts), MAX_OUTAGE)))
+                .batchCount(BATCH_COUNT)
+                .resultsOn(time.detachedScheduler())
+                .build();
+    }
+
+    /** Null unless the event can start a workflow that enters a queue at once. */
+    private @Nullable Start startIn(HistoryEvent event) {
+        HistoryEvent first = Objects.requireNonNullElse(WithStart.unpack(event).start(), event);
+        ExecutionStartedEvent started = first.getExecutionStarted();
+        if (!first.hasExecutionStarted() || started.hasScheduledStartTimestamp()) {
+            return null;
+        }
+        Run run = new Run(started.getWorkflowInstance().getInstanceId(), 0, started);
+        QueueRoute route = queues.routeOf(run);
+        return route == null
+                ? null
+                : new Start(
+                        QueueRoute.ticketOf(run),
+                        route,
+                        first.getTimestamp(),
+                        WithStart.isPacked(event),
+                        new AtomicBoolean());
+    }
+
+    /** A workflow that has to wait for its key gets no place in the shared semaphore yet. */
+    private Mono<Void> reserve(List<Start> starts) {
+        return Flux.fromIterable(starts)
+                .flatMapSequential(this::unlessOpen, MAX_CALLS)
+                .doOnNext(start -> start.isReserved().set(true))
+                .collectList()
+                .flatMap(needed -> reserveAt(QueueRoute::ofKey, needed))
+                .flatMap(passed -> reserveAt(QueueRoute::shared, passed))
+                .then();
+    }
+
+    /** A workflow that cannot be read must not hold up the others. */
+    private Mono<Start> unlessOpen(Start start) {
+        return start.isConditional()
+                ? Mono.just(start)
+                        .filterWhen(
+                                same -> statusOf(start).map(Workflows::hasEnded).defaultIfEmpty(true))
+                : Mono.just(start);
+    }
+
+    private Mono<WorkflowMetadata> statusOf(Start start) {
+        return workflows.status(start.ticket().getInstanceId()).onErrorComplete();
+    }
+
+    /** Returns the starts that have a permit of their gate, or no such gate, in their order. */
+    private Mono<List<Start>> reserveAt(Function<QueueRoute, QueueRoute.@Nullable Gate> gateOf, List<Start> starts) {
+        Map<String, List<QueueRequest>> byGate = new LinkedHashMap<>();
+        for (Start start : starts) {
+            QueueRoute.Gate gate = gateOf.apply(start.route());
+            if (gate != null) {
+                byGate.computeIfAbsent(gate.id(), id -> new ArrayList<>())
+                        .add(gate.request(start.ticket(), start.route().priority()));
+            }
+        }
+        return Flux.fromIterable(byGate.entrySet())
+                .flatMap(places -> queues.reserve(places.getKey(), places.getValue()), MAX_CALLS)
+                .collect(Collectors.toSet())
+                .map(permitted -> starts.stream()
+                        .filter(start -> gateOf.apply(start.route()) == null || permitted.contains(start.ticket()))
+                        .toList());
+    }
+
+    /** A start whose outcome is unknown keeps its place, because it may be sent again. */
+    private Mono<Void> cancelIfUnused(Start start, Mono<Void> delivery) {
+        Mono<Void> cancellation = Mono.defer(() -> queues.cancelReservations(start.route(), start.ticket()));
+        return delivery.onErrorResume(
+                        error -> !Messenger.isTransient(error), refusal -> cancellation.then(Mono.error(refusal)))
+                .then(Mono.defer(
+                        () -> start.isConditional() && start.isReserved().get()
+                                ? statusOf(start)
+                                        .filter(run -> !run.getCreatedAt().equals(start.createdAt()))
+                                        .flatMap(other -> cancellation)
+                                : Mono.empty()));
+    }
+}

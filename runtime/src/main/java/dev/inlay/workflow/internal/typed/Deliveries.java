@@ -121,7 +121,7 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
                 ? workflows
                         .send(id, WithStart.unpack(event).call())
                         .onErrorResume(Deliveries::findsNoRun, absent -> workflows.send(id, event))
-                : workflows.send(id, event);
+                : workflows.sendInOrder(id, event);
     }
 
     private static String describe(HistoryEvent event) {

@@ -33,6 +33,8 @@ final class LabStore {
     int maxTransactionSize = Integer.MAX_VALUE;
     int writes;
     long operations;
+    long calls;
+    long writtenBytes;
     boolean isDown;
 
     /** As one process sees it. */
@@ -105,6 +107,7 @@ final class LabStore {
             }
 
             private <T> Mono<T> call(Supplier<T> work) {
+                calls++;
                 return network.call(
                         () -> isDown ? Mono.error(unavailable()) : Mono.fromSupplier(work), LabStore::unavailable);
             }
@@ -125,6 +128,7 @@ final class LabStore {
         operations += changes.size();
         for (StoreOperation change : changes) {
             if (change instanceof StoreSet set) {
+                writtenBytes += set.value().bytes().length;
                 values.put(set.key(), new StoredValue(set.value(), "1"));
             } else {
                 values.remove(change.key());

@@ -64,7 +64,7 @@ public class Shop {
     }
 
     /** Those that sleep while an instance joins or leaves are replayed by another one. */
-    @Workflow("Payment")
+    @Workflow(value = "Payment", queue = "payments")
     public static class Payment {
 
         private final WorkflowContext flow;

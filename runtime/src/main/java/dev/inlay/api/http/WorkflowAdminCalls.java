@@ -76,7 +76,7 @@ final class WorkflowAdminCalls {
     /** @param isExplaining whether to ask the host of the workflow why it is stuck, which can take a second */
     private static Mono<InvokeResponse> describe(WorkflowEngine engine, String id, boolean isExplaining) {
         return engine.client().read(id).filter(Instance::exists).flatMap(instance -> {
-            Mono<String> stuck = isExplaining ? engine.hindranceOf(instance.metadata()) : Mono.empty();
+            Mono<String> stuck = isExplaining ? engine.stuckReasonOf(instance.metadata()) : Mono.empty();
             return stuck.defaultIfEmpty("").map(reason -> WorkflowAdminResponses.status(instance, reason));
         });
     }

@@ -101,7 +101,7 @@ public final class WorkflowCalls {
     public static Mono<GetWorkflowResponse> get(LazyWorkflows block, String instanceId) {
         return call(block, instanceId, WorkflowError.GET, workflows -> workflows.status(instanceId))
                 .flatMap(status -> block.engine()
-                        .hindranceOf(status)
+                        .stuckReasonOf(status)
                         .map(reason -> describe(status).toBuilder()
                                 .putProperties("inlay.workflow.stuck", reason)
                                 .build())

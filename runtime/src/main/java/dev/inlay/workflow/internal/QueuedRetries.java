@@ -39,11 +39,15 @@ record QueuedRetries(Queues queues, TimeSource time) {
         Flux<QueueRoute.Gate> gates = Flux.fromIterable(route.gates());
         Mono<Void> refusal = queues.cancelReservations(route, ticket)
                 .then(Mono.error(() -> Refusal.RETRY.exception(
-                        "its queue '" + route.queue() + "' has no free slot (cure: retry it later): ", null)));
+                        "its queue '" + route.queue()
+                                + "' has no free slot, or is hosted by an earlier release (cure: retry it later): ",
+                        null)));
         return gates.concatMap(gate -> awaitPermit(gate, ticket))
                 .then()
                 .timeout(Workflows.MAX_WAIT, refusal, time.scheduler())
-                .then(commit)
+                .then(commit.onErrorResume(
+                        error -> !Messenger.isTransient(error),
+                        refused -> queues.cancelReservations(route, ticket).then(Mono.error(refused))))
                 .thenMany(gates.flatMap(gate -> takePermit(gate, ticket)))
                 .then();
     }

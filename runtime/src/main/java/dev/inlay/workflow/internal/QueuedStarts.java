@@ -9,6 +9,7 @@ import dev.inlay.protocol.internal.workflow.QueueRequest;
 import dev.inlay.protocol.internal.workflow.Ticket;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
 import dev.inlay.workflow.internal.core.QueueProgress;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Refusal;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Gives workflows their places in a queue in the order of their starts. Workflows enter their queue by an activity, on any instance and at any
@@ -40,9 +42,6 @@ final class QueuedStarts {
     private static final int MAX_CALLS = 32;
     private static final Backoff POLL = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1), 2);
 
-    /** How long later starts wait for a reservation that fails. After that, the order of the outbox is lost. */
-    private static final Duration MAX_OUTAGE = Duration.ofHours(1);
-
     private final Queues queues;
     private final Workflows workflows;
     private final Mono<Void> closed;
@@ -51,9 +50,20 @@ final class QueuedStarts {
     /** By the names of the queues. */
     private final Map<String, Batcher<Start>> batchers = new ConcurrentHashMap<>();
 
-    /** @param isConditional whether the start travels with a signal or an update, and has no effect if a run is open */
+    /** The starts of an outbox that are under way. Its relay repeats a start that takes long, which must keep its first place. */
+    private final Map<HistoryEvent, Mono<Void>> sending = new ConcurrentHashMap<>();
+
+    /**
+     * @param bytes the size of the event
+     * @param isConditional whether the start travels with a signal or an update, and has no effect if a run is open
+     */
     private record Start(
-            Ticket ticket, QueueRoute route, Timestamp createdAt, boolean isConditional, AtomicBoolean isReserved) {}
+            Ticket ticket,
+            QueueRoute route,
+            Timestamp createdAt,
+            long bytes,
+            boolean isConditional,
+            AtomicBoolean isReserved) {}
 
     /** @param closed fails when the engine closes */
     QueuedStarts(Queues queues, Workflows workflows, Mono<Void> closed, TimeSource time) {
@@ -111,24 +121,29 @@ final class QueuedStarts {
 
     /**
      * The same for a sender that does not wait for one start before the next, as an outbox. Places are reserved in the order of the subscriptions,
-     * even of those that are cancelled, and then the deliveries run concurrently.
+     * and then the deliveries run concurrently. A cancelled start is still delivered, because later ones would wait for its place.
      */
     Mono<Void> sendInOrder(HistoryEvent event, Mono<Void> delivery) {
         Start start = startIn(event);
-        return start == null
-                ? delivery
-                : batchers.computeIfAbsent(start.route().queue(), this::newBatcher)
-                        .add(start)
-                        .then(cancelIfUnused(start, delivery));
+        if (start == null) {
+            return delivery;
+        }
+        Mono<Void> sent = batchers.computeIfAbsent(start.route().queue(), this::newBatcher)
+                .add(start)
+                .then(cancelIfUnused(start, delivery))
+                .doOnTerminate(() -> sending.remove(event));
+        return Handoff.fromCaller(
+                Mono.defer(() -> sending.computeIfAbsent(event, first -> sent.cache())), time.detachedScheduler());
     }
 
     private Batcher<Start> newBatcher(String queue) {
         return Batcher.<Start>builder(
                         "the queue '" + queue + "'",
-                        start -> start.ticket().getSerializedSize(),
-                        starts -> Mono.firstWithSignal(closed, queues.retried(reserve(starts), MAX_OUTAGE)))
+                        Start::bytes,
+                        starts -> bestEffort(queues.retried(reserve(starts), Workflows.MAX_WAIT)))
                 .batchCount(BATCH_COUNT)
-                .resultsOn(time.detachedScheduler())
+                // Virtual time would otherwise stand still for a batch, and so for the back-off within it.
+                .resultsOn(Schedulers.immediate())
                 .build();
     }
 
@@ -147,6 +162,7 @@ final class QueuedStarts {
                         QueueRoute.ticketOf(run),
                         route,
                         first.getTimestamp(),
+                        event.getSerializedSize(),
                         WithStart.isPacked(event),
                         new AtomicBoolean());
     }

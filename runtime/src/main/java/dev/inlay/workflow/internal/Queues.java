@@ -78,7 +78,7 @@ public final class Queues {
                         queueId,
                         RESERVE,
                         ReservationRequest.newBuilder().addAllPlaces(places).build())
-                .onErrorComplete(error -> String.valueOf(error.getMessage()).endsWith(RESERVE))
+                .onErrorComplete(error -> PeerFailures.lacksMethod(RESERVE, error))
                 .flatMap(response -> response.body().toBytes(places.size()))
                 .flatMapMany(permits -> Flux.range(0, permits.length).filter(i -> permits[i] == 1))
                 .map(i -> places.get(i).getTicket());

@@ -1,15 +1,19 @@
 package dev.inlay.workflow.internal;
 
 import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.state.internal.WorkflowRow;
 import dev.inlay.time.TimeSource;
+import dev.inlay.workflow.internal.activation.Request;
 import dev.inlay.workflow.internal.search.WorkflowQuery;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
@@ -20,13 +24,15 @@ import reactor.core.publisher.Mono;
  */
 final class StalledWorkflowSweep {
 
-    /** daprd and earlier releases also run the inbox for this name. */
-    private static final String REMINDER = "new-event-deployment";
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
 
     /** Changes of placement come in bursts. */
     private static final Duration DEBOUNCE = Duration.ofSeconds(1);
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 2);
+
+    /** By then, the own reminder of each stalled workflow has been due. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** Leaves connections of the store to the workflows that run. */
     private static final int CONCURRENCY = 4;
@@ -65,14 +71,21 @@ final class StalledWorkflowSweep {
                 .concatMapIterable(WorkflowSearch.Page::items, 1)
                 .map(WorkflowRow::instanceId)
                 .filter(isDormantHere)
-                .flatMap(id -> reminders.create(id, REMINDER, time.now()), CONCURRENCY)
+                .flatMap(id -> reminders.create(id, Request.Wake.DEPLOYMENT, time.now()), CONCURRENCY)
+                .doOnError(error -> LOG.debug("The stalled workflows cannot be woken: {}", ErrorMessages.of(error)))
                 .retryWhen(BackoffRetry.of(BACKOFF, error -> true, time))
+                .take(TIMEOUT, time.detachedScheduler())
                 .then();
     }
 
     private Mono<WorkflowSearch.Page<WorkflowRow>> page(@Nullable String token) {
         return search.findInIndex(
                 new WorkflowQuery(null, List.of("STALLED"), List.of(), null, null, WorkflowQuery.MAX_LIMIT, token));
+    }
+
+    /** Without a worker there is no code that could be the cure. */
+    void pause() {
+        sweeps.update(null);
     }
 
     void close() {

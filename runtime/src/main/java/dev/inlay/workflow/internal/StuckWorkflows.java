@@ -38,7 +38,7 @@ final class StuckWorkflows {
     private static final int MAX_DESCRIPTION = 500;
 
     private final WorkflowListener listener;
-    private final Predicate<String> isLoaded;
+    private final Predicate<String> isStalledHere;
     private final TimeSource time;
 
     // Changed only under the lock of this.
@@ -50,9 +50,9 @@ final class StuckWorkflows {
     /** The times are monotonic, in nanoseconds. */
     private record Entry(StuckReason reason, String description, long since, long renewed, boolean isShown) {}
 
-    /** @param isLoaded by the id of a workflow. The entry of a stall lasts that long, because its retries back off beyond the lease */
-    StuckWorkflows(WorkflowListener listener, Predicate<String> isLoaded, TimeSource time) {
-        this.isLoaded = isLoaded;
+    /** @param isStalledHere by the id of a workflow. The entry for its steps lasts that long, because its retries back off beyond the lease */
+    StuckWorkflows(WorkflowListener listener, Predicate<String> isStalledHere, TimeSource time) {
+        this.isStalledHere = isStalledHere;
         this.listener = listener;
         this.time = time;
     }
@@ -140,7 +140,7 @@ final class StuckWorkflows {
     private synchronized void sweep() {
         entries.forEach((id, entry) -> {
             if (time.since(entry.renewed()).compareTo(LEASE) >= 0
-                    && !(entry.reason().stalls() && isLoaded.test(id))) {
+                    && !(entry.reason().blocksSteps() && isStalledHere.test(id))) {
                 uncount(entries.remove(id));
             }
         });

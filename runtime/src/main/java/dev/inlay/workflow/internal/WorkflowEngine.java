@@ -5,6 +5,7 @@ import dev.inlay.actor.ActorRegistry;
 import dev.inlay.actor.internal.RuntimeActors;
 import dev.inlay.block.BlockContext;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.state.ActorStore;
 import dev.inlay.time.TimeSource;
@@ -60,7 +61,7 @@ public final class WorkflowEngine {
                 new WorkflowObserver(context.telemetry(), context.maxBodySize(), run -> queues().terminated(run), time);
         this.workers = new Workers(new WorkerStreams(this::workersChanged, this::deliverLate, time));
         this.diagnosis = new Diagnosis(actors, types, workers, time);
-        this.stuck = new StuckWorkflows(observer.listener(), this::isLoaded, time);
+        this.stuck = new StuckWorkflows(observer.listener(), this::isStalledHere, time);
         this.limited = new LimitedWorker(
                 observer.observe(workers),
                 settings,
@@ -165,7 +166,7 @@ public final class WorkflowEngine {
      * Why a workflow cannot go on, as {@code no_reply: its code has not answered…}. Empty if nothing is known to hinder
      * it. Takes at most a second, and never fails.
      */
-    public Mono<String> hindranceOf(WorkflowMetadata status) {
+    public Mono<String> stuckReasonOf(WorkflowMetadata status) {
         return diagnosis.of(status);
     }
 
@@ -177,6 +178,7 @@ public final class WorkflowEngine {
             workflows.workerConnected();
             stalled.restart();
         } else if (!isStopping) {
+            stalled.pause();
             LoggerFactory.getLogger("dapr.runtime.wfengine")
                     .info("The last workflow worker has disconnected. Workflows wait until an instance has one");
         }
@@ -184,6 +186,11 @@ public final class WorkflowEngine {
 
     private @Nullable WorkflowActor findActive(String instanceId) {
         return workflows.find(instanceId);
+    }
+
+    private boolean isStalledHere(String instanceId) {
+        WorkflowMetadata status = workflows.status(instanceId);
+        return status != null && status.getRuntimeStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_STALLED;
     }
 
     private boolean isLoaded(String instanceId) {

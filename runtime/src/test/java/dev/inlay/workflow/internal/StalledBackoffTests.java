@@ -2,6 +2,8 @@ package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.scheduler.Job;
+import dev.inlay.scheduler.JobKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,6 +30,11 @@ class StalledBackoffTests {
     private void stallAll(boolean isIndexed, Duration duration) {
         lab.index.exists = isIndexed;
         RecoveryInvariant.watch(lab);
+        stallWithoutInvariant(duration);
+    }
+
+    /** The invariant does not know the reminders of daprd. */
+    private void stallWithoutInvariant(Duration duration) {
         beans.deploy(run -> {
             if (!isFixed) {
                 throw new IllegalStateException("a bug");
@@ -62,7 +69,7 @@ class StalledBackoffTests {
         assertThat(lab.store.writes).isZero();
         for (int minute = 0; minute < 5; minute++) {
             lab.pass(Duration.ofMinutes(1));
-            assertThat(lab.result(lab.instances.get(0).engine.hindranceOf(lab.status("w0"))))
+            assertThat(lab.result(lab.instances.get(0).engine.stuckReasonOf(lab.status("w0"))))
                     .startsWith("code_error: ");
         }
     }
@@ -119,5 +126,29 @@ class StalledBackoffTests {
         lab.killAll();
 
         assertAllCallTheirActivityWithin(61);
+    }
+
+    @Test
+    void aWorkflowThatDaprdHasStalledGetsItsRowSoThatNewCodeFindsIt() {
+        lab.index.exists = true;
+        stallWithoutInvariant(Duration.ofMinutes(20));
+        lab.index.stored.clear();
+        List<Job> own = List.copyOf(lab.scheduler.jobs.values());
+        lab.scheduler.jobs.clear();
+        lab.killAll();
+        own.forEach(job -> lab.scheduler.add(new Job(
+                new JobKey(job.key().target(), "new-event-daprd"),
+                null,
+                lab.time.now().toString(),
+                null,
+                null,
+                job.data(),
+                null)));
+        lab.pass(Duration.ofMinutes(1));
+
+        isFixed = true;
+        lab.killAll();
+
+        assertAllCallTheirActivityWithin(3);
     }
 }

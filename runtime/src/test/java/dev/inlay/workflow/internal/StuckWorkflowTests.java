@@ -68,8 +68,8 @@ class StuckWorkflowTests {
             log.close();
         }
 
-        private String hindrance(String id) {
-            return lab.result(lab.instances.get(0).engine.hindranceOf(lab.status(id)));
+        private String stuckReason(String id) {
+            return lab.result(lab.instances.get(0).engine.stuckReasonOf(lab.status(id)));
         }
 
         private double gauge(String reason) {
@@ -81,13 +81,13 @@ class StuckWorkflowTests {
         }
 
         private void assertStuck(String id, String reason, String text) {
-            assertThat(hindrance(id)).startsWith(reason + ": ").contains(text);
+            assertThat(stuckReason(id)).startsWith(reason + ": ").contains(text);
             assertThat(gauge(reason)).isOne();
             assertThat(log.at(Level.WARN)).anySatisfy(line -> assertThat(line).contains("'" + id + "'", reason, text));
         }
 
         private void assertNoneStuck(String id) {
-            assertThat(hindrance(id)).isNull();
+            assertThat(stuckReason(id)).isNull();
             assertThat(gauge("")).isZero();
         }
 
@@ -184,7 +184,7 @@ class StuckWorkflowTests {
             lab.pass(Duration.ofMinutes(3));
 
             assertThat(gauge("mismatch")).isEqualTo(30);
-            assertThat(hindrance("w0")).contains("History patches: [cool-off], current patches: []");
+            assertThat(stuckReason("w0")).contains("History patches: [cool-off], current patches: []");
             assertThat(log.at(Level.WARN)).hasSize(11).last().isEqualTo("20 more workflows could not go on");
         }
 
@@ -196,7 +196,7 @@ class StuckWorkflowTests {
             lab.workers.get(0).dispose();
             lab.pass(MINUTE);
 
-            assertThat(hindrance("a")).startsWith("no_worker: ");
+            assertThat(stuckReason("a")).startsWith("no_worker: ");
             assertThat(metrics.scrape()).containsPattern("dapr_runtime_workflow_workers\\{.*} 0");
         }
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -372,6 +373,24 @@ class WorkflowQueueTests {
                             script -> script.add("")))));
             beans.lab.pass(Duration.ofSeconds(2));
         }
+
+        assertThat(beans.calls).isEqualTo(ids(10));
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void startsThatTheRelayGivesUpOrRepeatsKeepTheirPlacesAndHoldUpNoOthers() {
+        deploy(1, null, null, run -> run.shop.echo(run.flow.id()));
+        List<PublishRequest> rows = commitStarts(ids(10), id -> id);
+        List<Disposable> abandoned = rows.stream()
+                .map(row -> BeanWorkflows.relay(beans.lab.instances.get(0).workflows, row)
+                        .subscribe())
+                .toList();
+        assertThat(beans.calls).isEmpty();
+        abandoned.forEach(Disposable::dispose);
+
+        relay(List.of(rows.get(9), rows.get(5)));
+        beans.lab.pass(Duration.ofSeconds(5));
 
         assertThat(beans.calls).isEqualTo(ids(10));
         assertNothingIsLeft();

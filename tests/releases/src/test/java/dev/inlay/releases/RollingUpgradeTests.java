@@ -133,6 +133,8 @@ class RollingUpgradeTests {
                 classPath,
                 "shop.Shop",
                 "--spring.application.name=shop",
+                "--inlay.workflows.queues.payments.concurrency=200",
+                "--inlay.workflows.queues.payments.rate=100/s",
                 "--inlay.host-address=127.0.0.1",
                 // A start beside the load can stall the others on a small machine.
                 "--inlay.cluster.lease=20s");

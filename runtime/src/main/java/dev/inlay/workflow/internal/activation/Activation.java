@@ -195,7 +195,7 @@ public final class Activation {
         } else if (next instanceof State.Verifying verifying) {
             return needRecovery(verifying.obligations());
         } else if (next instanceof State.TakingOver takeover) {
-            return needRecovery(takeover.obligations()) || (takeover.isRecovery() && indexRow != IndexRow.NONE);
+            return needRecovery(takeover.obligations()) || takeover.repairsIndex();
         }
         return next instanceof State.Purging && indexRow != IndexRow.NONE;
     }
@@ -233,13 +233,17 @@ public final class Activation {
     }
 
     private State takeOver(String name) {
+        boolean isIndexed = indexRow != IndexRow.NONE;
         if (RecoveryReminder.matches(name)) {
-            return new State.TakingOver(true, obligations.ofHistory());
+            return new State.TakingOver(true, isIndexed, obligations.ofHistory());
         }
         // daprd leaves no obligations. But its reminder for a start may be early, so the run gets its own.
         List<HistoryEvent> events =
                 name.startsWith(Run.START_REMINDER) ? instance().inbox() : List.of();
-        return new State.TakingOver(false, steps.startTimer(events, instance().generation()));
+        // daprd writes no index either, and new code finds a stalled workflow only by its row.
+        boolean mayLackRow = isIndexed && instance().isBlocked() && !name.equals(Request.Wake.DEPLOYMENT);
+        return new State.TakingOver(
+                false, mayLackRow, steps.startTimer(events, instance().generation()));
     }
 
     private State nextStoreCall() {
@@ -261,7 +265,7 @@ public final class Activation {
             obligations.begin(verifying.obligations(), true);
         } else if (state instanceof State.TakingOver takeover) {
             obligations.begin(takeover.obligations(), true);
-            if (takeover.isRecovery() && indexRow != IndexRow.NONE) {
+            if (takeover.repairsIndex()) {
                 updateIndex(Action.REPAIR_INDEX_ROW);
             }
         } else if (state instanceof State.Purging) {

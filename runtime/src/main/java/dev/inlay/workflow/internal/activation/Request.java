@@ -28,7 +28,11 @@ public sealed interface Request {
      *
      * @param hasBacklog whether thousands of workflows wait for their activities in this instance
      */
-    record Wake(String reminder, boolean hasBacklog) implements Request {}
+    record Wake(String reminder, boolean hasBacklog) implements Request {
+
+        /** For a stalled workflow that new code has found in the index. daprd and earlier releases also run the inbox for this name. */
+        public static final String DEPLOYMENT = "new-event-deployment";
+    }
 
     /**
      * @param force also if the workflow has not ended

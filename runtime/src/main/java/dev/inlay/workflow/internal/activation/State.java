@@ -37,7 +37,7 @@ sealed interface State {
      *
      * @param isRecovery whether that is the recovery reminder of another activation
      */
-    record TakingOver(boolean isRecovery, List<Obligation> obligations) implements State {}
+    record TakingOver(boolean isRecovery, boolean repairsIndex, List<Obligation> obligations) implements State {}
 
     record Purging(boolean isByRetention) implements State {}
 

@@ -94,8 +94,13 @@ public final class QueueChange {
     public boolean reserve(QueueRequest request) {
         Ticket ticket = request.getTicket();
         if (holds(ticket) || reservations.containsKey(ticket.getId())) {
+            // Its sender is still there, and a resumed retry relies on the place.
+            reservations.computeIfPresent(
+                    ticket.getId(), (id, known) -> known.toBuilder().clearAge().build());
             return true;
         } else if (reservations.size() >= MAX_RESERVATIONS) {
+            // Unused reservations expire only by checks.
+            hasUnchecked = true;
             return false;
         }
         state.setLimits(request.getLimits());

@@ -23,6 +23,11 @@ public enum StuckReason {
         return this == MISMATCH || this == CODE_ERROR || this == PAYLOAD_SIZE;
     }
 
+    /** Whether it is the outcome of an attempt to take a step, and so holds until the next attempt. */
+    public boolean blocksSteps() {
+        return this != NO_REPLY && this != DELIVERY && this != STORE;
+    }
+
     /** In the gauge and the status. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);

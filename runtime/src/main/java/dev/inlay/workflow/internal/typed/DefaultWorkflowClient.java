@@ -334,7 +334,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                     }
                     ExecutionStalledEvent stall = instance.history().stall();
                     Mono<String> reason = stall == null
-                            ? block.engine().hindranceOf(instance.metadata())
+                            ? block.engine().stuckReasonOf(instance.metadata())
                             : Mono.just(stall.getDescription());
                     return reason.singleOptional().map(found -> Info.of(row, found.orElse(null)));
                 }));

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.inlay.protocol.internal.workflow.QueueRequest;
 import dev.inlay.protocol.internal.workflow.QueueState;
+import dev.inlay.protocol.internal.workflow.ReservationRequest;
 import dev.inlay.protocol.internal.workflow.Ticket;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -142,5 +143,26 @@ class QueueChangeTests {
 
         assertThat(told).containsExactly("d", "b", "e");
         assertThat(keys).isEmpty();
+    }
+
+    @Test
+    void theReleaseCanParseAReservationAndSoAnswersThatItLacksTheMethod() throws InvalidProtocolBufferException {
+        concurrency = 1_000;
+        ReservationRequest call =
+                ReservationRequest.newBuilder().addPlaces(request("a", 0)).build();
+
+        assertThat(QueueRequest.parseFrom(call.toByteString()).getAllFields()).isEmpty();
+    }
+
+    @Test
+    void aQueueThatRefusesAReservationIsCheckedAlthoughNobodyWaits() {
+        concurrency = 1_000;
+        QueueChange queue = new QueueChange(state, Instant.EPOCH);
+        for (int i = 0; i < 500; i++) {
+            assertThat(queue.reserve(request("w" + i, 0))).isTrue();
+        }
+
+        assertThat(queue.reserve(request("refused", 0))).isFalse();
+        assertThat(queue.needsCheck()).isTrue();
     }
 }

@@ -25,6 +25,7 @@ final class ObligationExecutor {
     private final WorkflowSettings settings;
     private final Reminders reminders;
     private final Messenger messenger;
+    private final Queues queues;
     private final LocalActivities activities;
     private final ActivityLeases leases;
     private final Workers workers;
@@ -35,6 +36,7 @@ final class ObligationExecutor {
             WorkflowSettings settings,
             Reminders reminders,
             Messenger messenger,
+            Queues queues,
             LocalActivities activities,
             ActivityLeases leases,
             Workers workers,
@@ -44,6 +46,7 @@ final class ObligationExecutor {
         this.settings = settings;
         this.reminders = reminders;
         this.messenger = messenger;
+        this.queues = queues;
         this.activities = activities;
         this.leases = leases;
         this.time = time;
@@ -124,6 +127,7 @@ final class ObligationExecutor {
                         appId,
                         run.start().getParentInstance().getWorkflowInstance().getInstanceId(),
                         obligation.resultForParent(self.appId()));
+            case LEAVE_QUEUE -> queues.leaveAll(run);
             case SCHEDULE_PURGE ->
                 reminders.schedulePurge(run.instanceId(), expiry(event).orElseThrow());
         };

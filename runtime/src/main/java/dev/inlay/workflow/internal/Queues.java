@@ -8,7 +8,6 @@ import dev.inlay.protocol.internal.workflow.QueueRequest;
 import dev.inlay.protocol.internal.workflow.ReservationRequest;
 import dev.inlay.protocol.internal.workflow.Ticket;
 import dev.inlay.time.TimeSource;
-import dev.inlay.time.internal.Handoff;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
@@ -92,16 +91,12 @@ public final class Queues {
                 .then();
     }
 
-    /** No code runs for a termination, so this returns the permits. If it fails, a check of the queue does. */
-    void terminated(Run run) {
-        QueueRoute route = routeOf(run);
-        if (route != null) {
-            Handoff.leaveThread(time.detachedScheduler())
-                    .thenMany(Flux.fromIterable(route.gates()))
-                    .flatMap(gate -> leave(gate.id(), gate.request(QueueRoute.ticketOf(run), 0))
-                            .onErrorComplete())
-                    .subscribe();
-        }
+    /** Returns all permits of a run, with one attempt. */
+    Mono<Void> leaveAll(Run run) {
+        return Mono.justOrEmpty(routeOf(run))
+                .flatMapIterable(QueueRoute::gates)
+                .flatMap(gate -> attempt(gate.id(), LEAVE, gate.request(QueueRoute.ticketOf(run), 0)))
+                .then();
     }
 
     private Mono<InvokeResponse> call(String queueId, String method, QueueRequest request) {

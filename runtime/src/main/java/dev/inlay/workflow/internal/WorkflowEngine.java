@@ -57,8 +57,7 @@ public final class WorkflowEngine {
             Function<Run, @Nullable QueueRoute> queueRoutes) {
         TimeSource time = context.time();
         ActorTypes types = new ActorTypes(context.app());
-        this.observer =
-                new WorkflowObserver(context.telemetry(), context.maxBodySize(), run -> queues().terminated(run), time);
+        this.observer = new WorkflowObserver(context.telemetry(), context.maxBodySize(), time);
         this.workers = new Workers(new WorkerStreams(this::workersChanged, this::deliverLate, time));
         this.diagnosis = new Diagnosis(actors, types, workers, time);
         this.stuck = new StuckWorkflows(observer.listener(), this::isStalledHere, time);
@@ -76,9 +75,10 @@ public final class WorkflowEngine {
         this.stops = new AttemptStops(worker, workers, messenger, this::findActive, actors::areShared, time);
         this.activities = new LocalActivities(
                 stops, messenger, this::findActive, stuck, LimitedWorker.activitySlots(settings), time);
+        this.queues = new Queues(queueRoutes, types, messenger, time);
         ActivityLeases leases = new ActivityLeases(actors, time);
         ObligationExecutor executor = new ObligationExecutor(
-                context.app(), settings, reminders, messenger, activities, leases, workers, time);
+                context.app(), settings, reminders, messenger, queues, activities, leases, workers, time);
         StoredWorkflows stored = storedWorkflows(context, types, actors);
         Indexer indexer =
                 new Indexer(context.app(), stored, settings.retention().values(), time);
@@ -95,7 +95,8 @@ public final class WorkflowEngine {
                                         context.maxBodySize(),
                                         workers::embedsWorkflow),
                                 settings.commitOrder(),
-                                executor::expiry),
+                                executor::expiry,
+                                run -> queueRoutes.apply(run) != null),
                         worker,
                         workers,
                         executor,
@@ -117,7 +118,6 @@ public final class WorkflowEngine {
             hosts.put(types.permits(), new PermitHost(actors, time));
         }
         this.hosting = new Hosting(registry, new ActorHosts(Map.copyOf(hosts), access), actors, time);
-        this.queues = new Queues(queueRoutes, types, messenger, time);
         this.client = new Workflows(actors, types, messenger, queues, workflows, hosting, watchers, observer, time);
         this.retention = new RetentionSweep(stored, client, executor, reminders, time);
         this.hostQueues = () -> hosting.add(types.queues(), new QueueHost(actors, reminders, queues, client, time));

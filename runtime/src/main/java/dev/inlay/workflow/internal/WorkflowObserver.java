@@ -21,7 +21,6 @@ import io.micrometer.tracing.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -39,16 +38,14 @@ final class WorkflowObserver {
     private final WorkflowListener listener;
     private final WorkflowSpans spans;
     private final int maxBodySize;
-    private final Consumer<Run> onTermination;
     private final TimeSource time;
 
-    WorkflowObserver(Telemetry telemetry, int maxBodySize, Consumer<Run> onTermination, TimeSource time) {
+    WorkflowObserver(Telemetry telemetry, int maxBodySize, TimeSource time) {
         InternalTelemetry workflows = InternalTelemetry.of(telemetry);
         this.telemetry = telemetry;
         this.listener = workflows.workflowListener();
         this.spans = new WorkflowSpans(workflows.propagator());
         this.maxBodySize = maxBodySize;
-        this.onTermination = onTermination;
         this.time = time;
     }
 
@@ -181,8 +178,6 @@ final class WorkflowObserver {
                                 ? run.start().getScheduledStartTimestamp()
                                 : event.getTimestamp());
                 listener.workflowBegan(run.name(), Duration.between(due, time.now()));
-            } else if (event.hasExecutionTerminated()) {
-                onTermination.accept(run);
             } else if (event.hasTimerFired() && isTraced(run)) {
                 HistoryEvent timer =
                         before.history().openTask(event.getTimerFired().getTimerId());

@@ -479,6 +479,21 @@ class WorkflowQueueTests {
         assertThat(running("w1", "w2")).containsExactly("w1");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void aCrashAtATerminationDoesNotKeepTheSlotUntilTheNextCheck(int write) {
+        deploy(1, null, null, Scripted::next);
+        start("a", "key");
+        start("b", "key");
+        beans.lab.pass(Duration.ofMinutes(25));
+
+        crashAtWrite(write);
+        beans.repeat(client -> client.terminate("a"));
+        beans.lab.pass(Duration.ofSeconds(30));
+
+        assertThat(running("a", "b")).containsExactly("b");
+    }
+
     private void failFirstAndAdmitSecond() {
         deploy(1, 1, null, run -> run.shop.echo(run.flow.id()) + run.next());
         beans.failing.add("a");

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * One activation of a workflow, as a state machine: the same inputs always give the same commands. Not thread-safe.
@@ -35,11 +36,16 @@ import java.util.function.Function;
 public final class Activation {
 
     /** @param expiry gives the time of the purge for the event that has ended a workflow; empty if the workflow is kept */
-    public record Settings(Step.Rules rules, CommitOrder order, Function<HistoryEvent, Optional<Instant>> expiry) {
+    public record Settings(
+            Step.Rules rules,
+            CommitOrder order,
+            Function<HistoryEvent, Optional<Instant>> expiry,
+            Predicate<Run> hasQueue) {
         List<Obligation> needed(List<Obligation> all) {
             return all.stream()
                     .filter(each -> each.kind() != Obligation.Kind.SCHEDULE_PURGE
                             || expiry.apply(each.event()).isPresent())
+                    .filter(each -> each.kind() != Obligation.Kind.LEAVE_QUEUE || hasQueue.test(each.run()))
                     .toList();
         }
     }

@@ -30,7 +30,7 @@ final class PendingObligations {
     private long lastId;
     private int needingRecovery;
 
-    /** Whether this activation has begun to tell the parent and the children of the workflow's end. */
+    /** Whether this activation has begun to tell the parent, the children and the queue of the workflow's end. */
     private boolean announcesEnd;
 
     PendingObligations(ActivationContext context) {
@@ -74,7 +74,7 @@ final class PendingObligations {
         }
     }
 
-    /** Tells the parent and the children that the workflow has ended, and returns whether they all know it. */
+    /** Tells the parent, the children and the queue that the workflow has ended, and returns whether they all know it. */
     boolean announceEnd() {
         if (!announcesEnd) {
             // The recovery reminder of the activation that has committed the end covers these.
@@ -89,7 +89,9 @@ final class PendingObligations {
     }
 
     private static boolean isAnnouncement(Obligation obligation) {
-        return obligation.kind() == Kind.TELL_PARENT || obligation.kind() == Kind.TERMINATE_CHILD;
+        return obligation.kind() == Kind.TELL_PARENT
+                || obligation.kind() == Kind.TERMINATE_CHILD
+                || obligation.kind() == Kind.LEAVE_QUEUE;
     }
 
     /** Applies a written commit to the instance, and withdraws what it has made needless. Returns the deletions of obsolete timers. */

@@ -26,9 +26,11 @@ public record Obligation(Kind kind, Run run, HistoryEvent event) {
         CREATE_START_TIMER,
         DELETE_TIMER,
         TERMINATE_CHILD,
-        /** Its event is the end, as that of the next one. */
+        /** Its event is the end, as that of the next two. */
         TELL_PARENT,
-        SCHEDULE_PURGE
+        SCHEDULE_PURGE,
+        /** No code runs for a termination, so the engine returns the permits. */
+        LEAVE_QUEUE
     }
 
     /** Obligations with the same subject are fulfilled one after the other. */

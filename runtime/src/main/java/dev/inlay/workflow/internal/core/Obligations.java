@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.core;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import dev.inlay.workflow.internal.core.Obligation.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,6 +135,9 @@ public final class Obligations {
         });
         if (run.start().hasParentInstance()) {
             owed.add(new Obligation(Kind.TELL_PARENT, run, end));
+        }
+        if (end.getExecutionCompleted().getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_TERMINATED) {
+            owed.add(new Obligation(Kind.LEAVE_QUEUE, run, end));
         }
         owed.add(new Obligation(Kind.SCHEDULE_PURGE, run, end));
     }

@@ -28,7 +28,7 @@ class ActivationTests {
 
     private static Activation activation(String id, CommitOrder order) {
         Step.Rules rules = new Step.Rules("shop", "default", 1 << 20, name -> false);
-        return new Activation("w", id, new Activation.Settings(rules, order, end -> Optional.empty()));
+        return new Activation("w", id, new Activation.Settings(rules, order, end -> Optional.empty(), run -> false));
     }
 
     /** Leaves out the commands that only inform. */

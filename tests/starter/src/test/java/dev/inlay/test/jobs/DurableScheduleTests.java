@@ -1,6 +1,7 @@
 package dev.inlay.test.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inlay.job.BlockingJobClient;
 import dev.inlay.job.JobClient;
@@ -93,6 +94,11 @@ class DurableScheduleTests {
     void springListsTheNextAndTheLastExecution(@Autowired ScheduledTaskHolder spring) {
         time.advance(Duration.ofHours(2));
 
+        // The list leaves out what the scheduler has not answered within two seconds.
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertExecutions(spring));
+    }
+
+    private static void assertExecutions(ScheduledTaskHolder spring) {
         assertThat(spring.getScheduledTasks())
                 .filteredOn(task -> task.toString().endsWith(".slow"))
                 .singleElement()

@@ -97,7 +97,9 @@ public final class Batcher<T> {
     }
 
     private synchronized void remove(Entry<T> entry) {
-        queue.remove(entry);
+        if (!retries.remove(entry)) {
+            queue.remove(entry);
+        }
     }
 
     /** Completes when every item that was added before has been written or has failed. Ends a {@link #hold}. Never fails. */

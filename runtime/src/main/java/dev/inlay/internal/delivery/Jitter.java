@@ -11,7 +11,7 @@ public final class Jitter {
 
     /** The pause, less a random part of at most this share of it. */
     public static Duration shorten(Duration pause, double share) {
-        return pause.minusNanos(ThreadLocalRandom.current().nextLong((long) (pause.toNanos() * share) + 1));
+        return shorten(pause, share, ThreadLocalRandom.current().nextLong());
     }
 
     /** The same, with a part that depends only on the seed. */

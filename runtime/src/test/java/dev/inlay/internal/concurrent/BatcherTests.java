@@ -161,6 +161,21 @@ class BatcherTests {
     }
 
     @Test
+    void anItemIsAlsoSkippedWhileItWaitsForItsRetry() {
+        batcher = builder().skipCancelled().build();
+        add("a");
+        add("b");
+        Disposable cancelled = add("c");
+        add("d");
+        complete(0);
+        fail(1, new RolledBackException(new IllegalStateException("refused")));
+        cancelled.dispose();
+        complete(2);
+
+        assertThat(written).endsWith(List.of("b"), List.of("d"));
+    }
+
+    @Test
     void aSkippedItemMakesRoomInTheQueue() {
         batcher = builder().skipCancelled().queueLimit(new QueueLimit(1, 100)).build();
         add("a");

@@ -23,7 +23,7 @@ final class ActivityTable implements DatabaseService {
     /** The row is needed until the workflow has the result, and no paused instance can still run an attempt. */
     private static final Duration RETENTION = Duration.ofDays(7);
 
-    /** The time in a row is rounded up to this, so that storing the result seldom changes an indexed column, and so writes no index. */
+    /** The time in a row is rounded up to this, so that storing the result seldom changes an indexed column. If its page has room, no index is written. */
     private static final long AGE_STEP_MILLIS = 10_000;
 
     private static final List<String> DEFINITION = List.of(

@@ -1,12 +1,10 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.internal.concurrent.Batcher;
-import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.job.internal.JobChanges;
 import dev.inlay.job.internal.JobOutbox;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 
@@ -17,15 +15,7 @@ final class JobChangeLookups {
     private static final int BATCH = 500;
 
     private final OutboxTable table;
-    private final Batcher<Lookup> lookups = Batcher.<Lookup>builder(
-                    "the lookups of jobs in the outbox",
-                    lookup -> lookup.topic().length(),
-                    this::query)
-            .batchCount(BATCH)
-            .queueLimit(new QueueLimit(10_000, 8 << 20))
-            .build();
-
-    private record Lookup(String topic, AtomicBoolean isFound) {}
+    private final BatchedLookups lookups = new BatchedLookups("the lookups of jobs in the outbox", BATCH, this::query);
 
     JobChangeLookups(OutboxTable table) {
         this.table = table;
@@ -33,32 +23,26 @@ final class JobChangeLookups {
 
     /** Whether a change that concerns the topic was committed before this call, and still waits. */
     Mono<Boolean> hasChange(String topic) {
-        return Mono.defer(() -> {
-            Lookup lookup = new Lookup(topic, new AtomicBoolean());
-            return lookups.add(lookup).then(Mono.fromSupplier(lookup.isFound()::get));
-        });
+        return lookups.has(topic);
     }
 
-    private Mono<Void> query(List<Lookup> batch) {
-        List<Lookup> ofAnyJob = batch.stream()
-                .filter(lookup -> lookup.topic().equals(JobOutbox.ANY_JOB))
-                .toList();
-        if (ofAnyJob.isEmpty()) {
-            return queryTopics(batch);
+    private Mono<Predicate<String>> query(List<String> topics) {
+        if (!topics.contains(JobOutbox.ANY_JOB)) {
+            return queryTopics(topics);
         }
-        return table.hasEvents(JobChanges.DESTINATION).filter(hasAny -> hasAny).flatMap(hasAny -> queryTopics(batch)
-                .doOnSuccess(done -> ofAnyJob.forEach(lookup -> lookup.isFound().set(true))));
+        return table.hasEvents(JobChanges.DESTINATION)
+                .filter(hasAny -> hasAny)
+                .flatMap(hasAny -> queryTopics(topics))
+                .map(found -> found.or(JobOutbox.ANY_JOB::equals))
+                .defaultIfEmpty(topic -> false);
     }
 
-    private Mono<Void> queryTopics(List<Lookup> batch) {
-        List<String> topics = Stream.concat(
-                        Stream.of(JobOutbox.ANY_JOB), batch.stream().map(Lookup::topic))
+    private Mono<Predicate<String>> queryTopics(List<String> topics) {
+        List<String> all = Stream.concat(Stream.of(JobOutbox.ANY_JOB), topics.stream())
                 .distinct()
                 .toList();
-        return table.topicsWithEvents(JobChanges.DESTINATION, topics)
+        return table.topicsWithEvents(JobChanges.DESTINATION, all)
                 .map(Set::copyOf)
-                .doOnNext(found -> batch.forEach(lookup ->
-                        lookup.isFound().set(found.contains(lookup.topic()) || found.contains(JobOutbox.ANY_JOB))))
-                .then();
+                .map(found -> topic -> found.contains(topic) || found.contains(JobOutbox.ANY_JOB));
     }
 }

@@ -1,21 +1,16 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.internal.concurrent.Batcher;
-import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 
-/**
- * Looks for the starts and signals of a workflow in the outbox. Lookups that wait at the same time share one query, which begins after all of
- * them. One query runs at a time, which leaves the pool to the application and a thread to the relay. Thread-safe.
- */
+/** Looks for the starts and signals of a workflow in the outbox. Thread-safe. */
 final class WorkflowLookups {
 
     /** The id of a workflow has at most 256 characters. */
@@ -28,16 +23,8 @@ final class WorkflowLookups {
     /** By workflow, the end of the relay's round that will see this instance's last commit. A query before that would find the row. */
     private final Map<String, Mono<Void>> awaitedRounds = new ConcurrentHashMap<>();
 
-    private final Batcher<Lookup> lookups = Batcher.<Lookup>builder(
-                    "the lookups of workflows in the outbox",
-                    lookup -> lookup.id().length(),
-                    this::query)
-            .batchCount(OutboxTable.BATCH)
-            .queueLimit(new QueueLimit(10_000, 8 << 20))
-            .skipCancelled()
-            .build();
-
-    private record Lookup(String id, AtomicBoolean isFound) {}
+    private final BatchedLookups lookups =
+            new BatchedLookups("the lookups of workflows in the outbox", OutboxTable.BATCH, this::query);
 
     WorkflowLookups(OutboxTable table, TimeSource time) {
         this.table = table;
@@ -65,23 +52,17 @@ final class WorkflowLookups {
     }
 
     private Mono<Boolean> lookUp(String id) {
-        Lookup lookup = new Lookup(id, new AtomicBoolean());
-        return lookups.add(lookup)
-                .then(Mono.fromSupplier(lookup.isFound()::get))
+        return lookups.has(id)
                 .timeout(OutboxRelay.MAX_LOOKUP, time.scheduler())
                 .onErrorResume(unknown -> Mono.just(recent.has(id)));
     }
 
-    private Mono<Void> query(List<Lookup> batch) {
-        return table.keysWithEvents(
-                        WorkflowOutbox.DESTINATION,
-                        batch.stream().map(Lookup::id).distinct().toList())
+    private Mono<Predicate<String>> query(List<String> ids) {
+        return table.keysWithEvents(WorkflowOutbox.DESTINATION, ids)
                 // MySQL returns only one of the keys that differ in trailing spaces.
                 .map(keys -> keys.stream().map(String::stripTrailing).collect(Collectors.toSet()))
-                .doOnNext(found -> batch.forEach(lookup ->
-                        lookup.isFound().set(found.contains(lookup.id().stripTrailing()))))
+                .<Predicate<String>>map(found -> id -> found.contains(id.stripTrailing()))
                 // The database may have refused a single id, so the batcher repeats each lookup alone.
-                .onErrorMap(Exception.class, RolledBackException::new)
-                .then();
+                .onErrorMap(Exception.class, RolledBackException::new);
     }
 }

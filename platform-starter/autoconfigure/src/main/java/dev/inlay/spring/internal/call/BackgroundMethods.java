@@ -15,7 +15,6 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.time.BlockingCalls;
 import dev.inlay.time.internal.CallerContext;
-import dev.inlay.time.internal.ControlledScheduler;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.SideStore;
 import java.lang.reflect.Method;
@@ -54,7 +53,7 @@ public final class BackgroundMethods {
     BackgroundMethods(ApplicationContext context, InlayProperties properties) {
         BlockContext runtime =
                 context.getBean(InlayRuntime.class).client(LazyWorkflows.class).context();
-        boolean isTest = properties.isolated() || runtime.time().scheduler() instanceof ControlledScheduler;
+
         CallerContext.load();
         this.settings = properties.background();
         this.hasVirtualThreads = VirtualThreads.areEnabled(context.getEnvironment());
@@ -62,7 +61,9 @@ public final class BackgroundMethods {
         Integer workers = properties.jobs().workers();
         this.jobWorkers = workers == null ? null : new WorkerLimit(workers);
         this.crashes = new CrashGuard(
-                SideStore.unobserved(runtime, CrashGuard.KIND, CrashGuard.MEMORY), runtime.time(), !isTest);
+                SideStore.unobserved(runtime, CrashGuard.KIND, CrashGuard.MEMORY),
+                runtime.time(),
+                !properties.isolated());
         this.stored = context.getBean(StoredContext.class);
         this.connections = context.getBeanProvider(ConnectionShares.class).getIfAvailable();
     }

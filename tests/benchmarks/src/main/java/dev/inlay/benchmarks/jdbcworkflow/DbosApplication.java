@@ -60,7 +60,7 @@ final class DbosApplication {
                 id,
                 () -> commit(pool, connection -> {
                     execute(connection, Workload.INSERT, id, 0);
-                    execute(connection, ENQUEUE, DbosQueue.NAME, id, Steps.class.getName(), id);
+                    execute(connection, ENQUEUE, DbosQueue.unlimitedFor(id), id, Steps.class.getName(), id);
                 }));
         Workload.Caller direct = id -> {
             commit(pool, connection -> execute(connection, Workload.INSERT, id, 0));

@@ -6,6 +6,7 @@ import dev.dbos.transact.workflow.Queue;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -13,12 +14,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.springframework.beans.DirectFieldAccessor;
 
 /**
- * The queue of one instance of DBOS. DBOS would poll for the result of a queued workflow once a second, so here the workflow hands it to its
- * caller in memory, before its last commit. The queue is polled only while a caller waits, so that it slows no other measurement. Thread-safe.
+ * The queues of one instance of DBOS. DBOS would poll for the result of a queued workflow once a second, so here the workflow hands it to its
+ * caller in memory, before its last commit. The queues are polled only while a caller waits, so that they slow no other measurement. Thread-safe.
  */
 final class DbosQueue {
 
     static final String NAME = "orders-" + ProcessHandle.current().pid();
+
+    /** For starts in a transaction, which need no limit. One thread dispatches each queue, and would limit the rate. */
+    private static final List<String> UNLIMITED = List.of(NAME + "-a", NAME + "-b", NAME + "-c");
 
     /** The default of a second would limit the rate. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -35,6 +39,11 @@ final class DbosQueue {
         this.dbos = dbos;
         dbos.registerQueue(
                 new Queue(NAME).withConcurrency(Workload.QUEUE_CONCURRENCY).withPollingInterval(POLL_INTERVAL));
+        UNLIMITED.forEach(name -> dbos.registerQueue(new Queue(name).withPollingInterval(POLL_INTERVAL)));
+    }
+
+    static String unlimitedFor(String id) {
+        return UNLIMITED.get(Math.floorMod(id.hashCode(), UNLIMITED.size()));
     }
 
     int resultOf(String id, Start start) throws SQLException {

@@ -97,14 +97,10 @@ public final class Comparison {
             variants.forEach(run -> run.warmUp(true, WarmUp.STEP));
             List<Run> all = Stream.concat(runs.stream(), variants.stream()).toList();
             inTurns(all, run -> run.measureRate(pace.stretched(settings.roundLength())));
-            report(work, Row.RATE, runs, Run::rate);
-            report("", "CPU µs", runs, Run::cpuTime);
-            reportCounters(runs);
+            reportSpeed(work, runs, Run::rate);
             if (!variants.isEmpty()) {
                 // The later run of a contender replaces its earlier one.
-                report(variant, Row.RATE, all, Run::rate);
-                report("", "CPU µs", all, Run::cpuTime);
-                reportCounters(all);
+                reportSpeed(variant, all, Run::rate);
             }
         });
     }
@@ -197,9 +193,7 @@ public final class Comparison {
         }
         for (String mode : modes(runs)) {
             List<Run> shown = inMode(mode, runs);
-            report(title(work, mode), Row.RATE, shown, rates::get);
-            report("", "CPU µs", shown, Run::cpuTime);
-            reportCounters(shown);
+            reportSpeed(title(work, mode), shown, rates::get);
             if (withLatency) {
                 report(
                         "",
@@ -237,7 +231,9 @@ public final class Comparison {
         return List.copyOf(chosen.values());
     }
 
-    private void reportCounters(List<Run> runs) {
+    private void reportSpeed(String work, List<Run> runs, Function<Run, @Nullable Figure> rate) {
+        report(work, Row.RATE, runs, rate);
+        report("", "CPU µs", runs, Run::cpuTime);
         runs.stream()
                 .flatMap(run -> run.countedUnits().stream())
                 .distinct()

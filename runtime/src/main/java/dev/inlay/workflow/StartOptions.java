@@ -1,5 +1,6 @@
 package dev.inlay.workflow;
 
+import dev.inlay.workflow.internal.core.QueueRoute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -19,8 +20,6 @@ public final class StartOptions {
 
     /** The name of the tag in which {@link #priority} stores the priority. */
     public static final String QUEUE_PRIORITY = "inlay.queue-priority";
-
-    private static final int MAX_PRIORITY = 100;
 
     private final String id;
     private final Map<String, String> tags;
@@ -133,9 +132,9 @@ public final class StartOptions {
      * @throws IllegalArgumentException if the priority is out of range
      */
     public StartOptions priority(int priority) {
-        if (priority < 0 || priority > MAX_PRIORITY) {
+        if (priority < 0 || priority > QueueRoute.MAX_PRIORITY) {
             throw new IllegalArgumentException(
-                    "the priority is " + priority + " (expected: 0 to " + MAX_PRIORITY + ")");
+                    "the priority is " + priority + " (expected: 0 to " + QueueRoute.MAX_PRIORITY + ")");
         }
         return tag(QUEUE_PRIORITY, Integer.toString(priority));
     }

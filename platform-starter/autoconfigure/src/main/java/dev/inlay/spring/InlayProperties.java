@@ -780,6 +780,8 @@ public record InlayProperties(
      *     ends. Defaults to false, but to true with inlay.defaults=2.
      * @param activityStopTimeout How long a workflow waits for the method of a timed-out attempt to return before it retries or
      *     compensates. Defaults to no wait, but to 5m with inlay.defaults=2.
+     * @param compactHistory Whether the events of a step are stored in one row instead of one row each, which saves writes and space. Enable it
+     *     when no instance of 89d4ba38 and no daprd will run these workflows any more, because they cannot read such a history.
      */
     public record Workflows(
             @DefaultValue("false") boolean daprReminders,
@@ -787,9 +789,10 @@ public record InlayProperties(
             @DefaultValue Map<String, WorkflowQueue> queues,
             @Nullable Boolean strict,
             @Nullable Boolean interruptActivities,
-            @Nullable Duration activityStopTimeout) {
+            @Nullable Duration activityStopTimeout,
+            @DefaultValue("false") boolean compactHistory) {
 
-        /** @throws IllegalArgumentException if the retention is not positive, or the timeout is negative */
+        /** @throws IllegalArgumentException if the retention is not positive, the timeout is negative, or the settings contradict each other */
         @ConstructorBinding
         public Workflows {
             if (retention != null && retention.compareTo(Duration.ZERO) <= 0) {
@@ -800,11 +803,16 @@ public record InlayProperties(
                 throw new IllegalArgumentException("activity-stop-timeout is " + activityStopTimeout
                         + " (expected: a duration such as 5m, or 0s for no wait)");
             }
+            if (compactHistory && daprReminders) {
+                throw new IllegalArgumentException(
+                        "compact-history and dapr-reminders are both true, but daprd cannot read a compact history"
+                                + " (expected: only one of them)");
+            }
         }
 
         /** Settings with version 1 of the defaults. */
         public Workflows(boolean daprReminders, @Nullable Duration retention, Map<String, WorkflowQueue> queues) {
-            this(daprReminders, retention, queues, null, null, null);
+            this(daprReminders, retention, queues, null, null, null, false);
         }
     }
 

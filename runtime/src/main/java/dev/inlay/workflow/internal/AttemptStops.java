@@ -8,9 +8,9 @@ import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.protocol.internal.workflow.StopReasons;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.StopRules;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -70,8 +70,8 @@ final class AttemptStops implements Worker {
     }
 
     @Override
-    public Mono<WorkflowResponse> run(Episode episode) {
-        return worker.run(episode);
+    public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+        return worker.run(workflowTask);
     }
 
     @Override

@@ -42,6 +42,7 @@ final class InstanceStore {
 
     private final String id;
     private final FencedState state;
+    private final HistoryLayout history;
     private final Function<List<String>, Mono<Map<String, StoredValue>>> peek;
     private final AtomicInteger writes = new AtomicInteger();
 
@@ -49,7 +50,8 @@ final class InstanceStore {
     private volatile @Nullable StateValue metadata;
     private volatile @Nullable StateValue fence;
 
-    InstanceStore(ActorKey actor, RuntimeActors actors) {
+    InstanceStore(ActorKey actor, RuntimeActors actors, boolean compactsHistory) {
+        this.history = new HistoryLayout(compactsHistory);
         this.id = actor.id();
         this.state = actors.stateOf(actor);
         this.peek = keys -> actors.peek(actor, keys);
@@ -65,7 +67,7 @@ final class InstanceStore {
             comparesMetadata = canCompare;
             return canCompare
                     ? peek.apply(List.of(FENCE, StateLayout.METADATA)).flatMap(this::loadAndClaim)
-                    : read(id, state::read, null, value -> metadata = value);
+                    : read(id, history, state::read, null, value -> metadata = value);
         });
     }
 
@@ -74,14 +76,14 @@ final class InstanceStore {
         fence = stored == null ? null : stored.value();
         StoredValue first = found.get(StateLayout.METADATA);
         return first != null
-                ? read(id, peek, first.value(), value -> metadata = value)
+                ? read(id, history, peek, first.value(), value -> metadata = value)
                         .delayUntil(instance -> instance.hasEnded() ? Mono.empty() : checkFence(false))
                 : Mono.just(new Instance(id));
     }
 
     /** Reads a workflow without activating it. */
     static Mono<Instance> peek(ActorKey actor, RuntimeActors actors) {
-        return read(actor.id(), keys -> actors.peek(actor, keys), null, value -> {});
+        return read(actor.id(), new HistoryLayout(false), keys -> actors.peek(actor, keys), null, value -> {});
     }
 
     /**
@@ -91,6 +93,7 @@ final class InstanceStore {
      */
     private static Mono<Instance> read(
             String id,
+            HistoryLayout history,
             Function<List<String>, Mono<Map<String, StoredValue>>> source,
             @Nullable StateValue known,
             Consumer<StateValue> onMetadata) {
@@ -107,7 +110,7 @@ final class InstanceStore {
             return source.apply(StateLayout.keys(counts)).flatMap(values -> metadata(source)
                     .filter(after -> isEqual(after.orElse(null), before.get()) || onlyGrew(id, counts, after))
                     .doOnNext(after -> onMetadata.accept(before.get()))
-                    .map(after -> StateLayout.decode(id, counts, values)));
+                    .map(after -> StateLayout.decode(id, counts, values, history)));
         });
         return attempt.repeatWhenEmpty(repeats -> repeats.take(MAX_READS))
                 .switchIfEmpty(Mono.error(Refusal.RETRY::exception));
@@ -157,12 +160,12 @@ final class InstanceStore {
 
     /** @param before does not have the commit yet */
     Mono<Void> write(Instance before, Commit commit) {
-        return write(StateLayout.writes(before, commit));
+        return write(StateLayout.writes(before, commit, history));
     }
 
     Mono<Void> purge(Instance instance) {
         return peek.apply(StateLayout.OPTIONAL)
-                .flatMap(found -> write(StateLayout.purge(instance, found.keySet())))
+                .flatMap(found -> write(StateLayout.purge(instance, found.keySet(), history)))
                 .doOnSuccess(done -> state.holds(0));
     }
 

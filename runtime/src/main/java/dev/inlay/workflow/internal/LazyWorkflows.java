@@ -40,6 +40,11 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
         settings = settings.withDaprReminders(writes);
     }
 
+    /** See {@link HistoryLayout}. To be called before the engine is used. */
+    public synchronized void compactHistory(boolean compacts) {
+        settings = settings.withCompactHistory(compacts);
+    }
+
     /** How long a workflow is kept after its end, unless the Configuration says so. To be called before the engine is used. */
     public synchronized void retain(Duration kept) {
         settings = settings.withDefaultRetention(kept);

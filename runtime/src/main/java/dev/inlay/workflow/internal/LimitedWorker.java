@@ -6,8 +6,8 @@ import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,16 +99,19 @@ final class LimitedWorker implements Worker {
     }
 
     @Override
-    public Mono<WorkflowResponse> run(Episode episode) {
-        String name = episode.run().name();
-        // The history may change while the episode waits.
+    public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+        String name = workflowTask.run().name();
+        // The history may change while the workflow task waits.
         return workflows.applyTo(name)
                 ? workflows.run(
                         name,
                         0,
-                        worker.run(new Episode(
-                                episode.run(), List.copyOf(episode.past()), episode.added(), episode.unacknowledged())))
-                : worker.run(episode);
+                        worker.run(new WorkflowTask(
+                                workflowTask.run(),
+                                List.copyOf(workflowTask.past()),
+                                workflowTask.added(),
+                                workflowTask.unacknowledged())))
+                : worker.run(workflowTask);
     }
 
     @Override

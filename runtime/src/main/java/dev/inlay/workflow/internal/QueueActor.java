@@ -113,8 +113,9 @@ final class QueueActor {
                         Mono.error(() -> Refusal.RETRY.exception("too many workflows are entering the queue: ", null)));
     }
 
-    Mono<Void> cancelReservation(Ticket ticket) {
-        return change(queue -> queue.cancelReservation(ticket)).then();
+    Mono<Void> cancelReservation(QueueRequest request) {
+        return change(queue -> queue.cancelReservation(request.getTicket(), request.getSender()))
+                .then();
     }
 
     Mono<Void> advance() {

@@ -50,8 +50,7 @@ final class QueueHost implements ActorHost {
                     queue.reserve(Protocol.parse(ReservationRequest.parser(), request)
                                     .getPlacesList())
                             .map(QueueHost::response);
-                case Queues.CANCEL_RESERVATION ->
-                    Protocol.acknowledge(queue.cancelReservation(parse(request).getTicket()));
+                case Queues.CANCEL_RESERVATION -> Protocol.acknowledge(queue.cancelReservation(parse(request)));
                 default -> Mono.error(new ActorMethodNotFoundException(actor, request.method()));
             };
         });

@@ -12,6 +12,7 @@ import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -28,33 +29,38 @@ record QueuedRetries(Queues queues, TimeSource time) {
      *
      * @param commit stores the plan
      */
-    Mono<Void> retry(String instanceId, RetryPlan plan, Mono<Void> commit) {
-        Run run = Objects.requireNonNull(new Instance(instanceId, plan.commit(time.now())).run());
-        QueueRoute route = queues.routeOf(run);
+    Mono<Void> retry(Run failed, RetryPlan plan, Mono<Void> commit) {
+        QueueRoute route = queues.routeOf(failed);
+        if (route == null) {
+            return commit;
+        }
+        Run run = Objects.requireNonNull(new Instance(failed.instanceId(), plan.commit(time.now())).run());
         // A run without a ticket starts over, or has never been in a queue.
-        if (route == null || run.start().getInlayNotes().getTicket().isEmpty()) {
+        if (run.start().getInlayNotes().getTicket().isEmpty()) {
             return commit;
         }
         Ticket ticket = QueueRoute.ticketOf(run);
         Flux<QueueRoute.Gate> gates = Flux.fromIterable(route.gates());
-        Mono<Void> refusal = queues.cancelReservations(route, ticket)
-                .then(Mono.error(() -> Refusal.RETRY.exception(
-                        "its queue '" + route.queue()
-                                + "' has no free slot, or is hosted by an earlier release (cure: retry it later): ",
-                        null)));
-        return gates.concatMap(gate -> awaitPermit(gate, ticket))
+        long sender = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        Mono<Void> cancellation = queues.cancelReservations(route, ticket, sender);
+        Mono<Void> refusal = cancellation.then(Mono.error(() -> Refusal.RETRY.exception(
+                "its queue '" + route.queue()
+                        + "' has no free slot, or is hosted by an earlier release (cure: retry it later): ",
+                null)));
+        return gates.concatMap(gate -> awaitPermit(gate, ticket, sender))
                 .then()
                 .timeout(Workflows.MAX_WAIT, refusal, time.scheduler())
-                .then(commit.onErrorResume(
-                        error -> !Messenger.isTransient(error),
-                        refused -> queues.cancelReservations(route, ticket).then(Mono.error(refused))))
+                .then(Queues.cancelIfRefused(commit, cancellation))
                 .thenMany(gates.flatMap(gate -> takePermit(gate, ticket)))
                 .then();
     }
 
     /** As a reservation, because a check would take a permit from a workflow that is still failed. */
-    private Mono<Ticket> awaitPermit(QueueRoute.Gate gate, Ticket ticket) {
-        return queues.reserve(gate.id(), List.of(gate.request(ticket, QueueChange.RETRY_PRIORITY)))
+    private Mono<Ticket> awaitPermit(QueueRoute.Gate gate, Ticket ticket, long sender) {
+        QueueRequest place = gate.request(ticket, QueueChange.RETRY_PRIORITY).toBuilder()
+                .setSender(sender)
+                .build();
+        return queues.reserve(gate.id(), List.of(place))
                 .next()
                 .onErrorComplete(Messenger::isTransient)
                 .repeatWhenEmpty(attempts -> attempts.concatMap(attempt -> time.pause(POLL)));

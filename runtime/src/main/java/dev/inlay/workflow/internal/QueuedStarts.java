@@ -86,7 +86,7 @@ final class QueuedStarts {
                 .read(start.ticket().getInstanceId())
                 .flatMap(stored ->
                         QueueProgress.of(start.ticket(), stored).mayStillEnter() ? Mono.error(error) : Mono.empty()));
-        Mono<Void> reservation = bestEffort(queues.retried(attempt, Workflows.MAX_WAIT));
+        Mono<Void> reservation = bestEffort(queues.retried(attempt));
         // A conditional start must look for an open run before it has begun one.
         return cancelIfUnused(start, start.isConditional() ? reservation.then(delivery) : both(reservation, delivery))
                 .onErrorResume(error -> Refusal.of(error) == Refusal.EXISTS, exists -> bestEffort(
@@ -140,7 +140,7 @@ final class QueuedStarts {
         return Batcher.<Start>builder(
                         "the queue '" + queue + "'",
                         Start::bytes,
-                        starts -> bestEffort(queues.retried(reserve(starts), Workflows.MAX_WAIT)))
+                        starts -> bestEffort(queues.retried(reserve(starts))))
                 .batchCount(BATCH_COUNT)
                 // Virtual time would otherwise stand still for a batch, and so for the back-off within it.
                 .resultsOn(Schedulers.immediate())
@@ -209,11 +209,9 @@ final class QueuedStarts {
                         .toList());
     }
 
-    /** A start whose outcome is unknown keeps its place, because it may be sent again. */
     private Mono<Void> cancelIfUnused(Start start, Mono<Void> delivery) {
-        Mono<Void> cancellation = Mono.defer(() -> queues.cancelReservations(start.route(), start.ticket()));
-        return delivery.onErrorResume(
-                        error -> !Messenger.isTransient(error), refusal -> cancellation.then(Mono.error(refusal)))
+        Mono<Void> cancellation = Mono.defer(() -> queues.cancelReservations(start.route(), start.ticket(), 0));
+        return Queues.cancelIfRefused(delivery, cancellation)
                 .then(Mono.defer(
                         () -> start.isConditional() && start.isReserved().get()
                                 ? statusOf(start)

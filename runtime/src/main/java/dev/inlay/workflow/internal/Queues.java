@@ -10,7 +10,6 @@ import dev.inlay.protocol.internal.workflow.Ticket;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +83,22 @@ public final class Queues {
     }
 
     /** Never fails, because the checks of the queue also remove a reservation. */
-    Mono<Void> cancelReservations(QueueRoute route, Ticket ticket) {
+    Mono<Void> cancelReservations(QueueRoute route, Ticket ticket, long sender) {
         return Flux.fromIterable(route.gates())
-                .flatMap(gate -> attempt(gate.id(), CANCEL_RESERVATION, gate.request(ticket, 0))
+                .flatMap(gate -> attempt(
+                                gate.id(),
+                                CANCEL_RESERVATION,
+                                gate.request(ticket, 0).toBuilder()
+                                        .setSender(sender)
+                                        .build())
                         .onErrorComplete())
                 .then();
+    }
+
+    /** A delivery whose outcome is unknown keeps its reservation, because it may have been stored, or may be sent again. */
+    static Mono<Void> cancelIfRefused(Mono<Void> delivery, Mono<Void> cancellation) {
+        return delivery.onErrorResume(
+                error -> !Messenger.isTransient(error), refusal -> cancellation.then(Mono.error(refusal)));
     }
 
     /** Returns all permits of a run, with one attempt. */
@@ -100,15 +110,15 @@ public final class Queues {
     }
 
     private Mono<InvokeResponse> call(String queueId, String method, QueueRequest request) {
-        return retried(attempt(queueId, method, request), Workflows.MAX_WAIT);
+        return retried(attempt(queueId, method, request));
     }
 
-    /** Repeats a call with a back-off, for at most this time. */
-    <T> Mono<T> retried(Mono<T> call, Duration limit) {
+    /** Repeats a call with a back-off, for as long as a caller waits. */
+    <T> Mono<T> retried(Mono<T> call) {
         return Mono.defer(() -> {
             long start = time.nanoTime();
             return call.retryWhen(
-                    messenger.untilAnswered(() -> time.since(start).compareTo(limit) < 0));
+                    messenger.untilAnswered(() -> time.since(start).compareTo(Workflows.MAX_WAIT) < 0));
         });
     }
 

@@ -10,7 +10,7 @@ import reactor.core.publisher.Mono;
 
 /** Applies the current retention to the workflows that have ended. It goes by the keys of the store, which an index may not all have. */
 record RetentionSweep(
-        StoredWorkflows stored, Workflows client, ObligationExecutor executor, Reminders reminders, TimeSource time) {
+        StoredWorkflows stored, Workflows client, SideEffectExecutor executor, Reminders reminders, TimeSource time) {
 
     /** Leaves connections of the store to the workflows that run. */
     private static final int CONCURRENCY = 2;

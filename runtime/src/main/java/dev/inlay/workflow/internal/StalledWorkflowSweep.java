@@ -71,16 +71,22 @@ final class StalledWorkflowSweep {
                 .concatMapIterable(WorkflowSearch.Page::items, 1)
                 .map(WorkflowRow::instanceId)
                 .filter(isDormantHere)
-                .flatMap(id -> reminders.create(id, Request.Wake.DEPLOYMENT, time.now()), CONCURRENCY)
-                .doOnError(error -> LOG.debug("The stalled workflows cannot be woken: {}", ErrorMessages.of(error)))
-                .retryWhen(BackoffRetry.of(BACKOFF, error -> true, time))
+                .flatMap(
+                        id -> retried(Mono.defer(() -> reminders.create(id, Request.Wake.DEPLOYMENT, time.now()))),
+                        CONCURRENCY)
                 .take(TIMEOUT, time.detachedScheduler())
                 .then();
     }
 
     private Mono<WorkflowSearch.Page<WorkflowRow>> page(@Nullable String token) {
-        return search.findInIndex(
-                new WorkflowQuery(null, List.of("STALLED"), List.of(), null, null, WorkflowQuery.MAX_LIMIT, token));
+        return retried(search.findInIndex(
+                new WorkflowQuery(null, List.of("STALLED"), List.of(), null, null, WorkflowQuery.MAX_LIMIT, token)));
+    }
+
+    /** Each call on its own, so that one failure does not begin a sweep of thousands again. */
+    private <T> Mono<T> retried(Mono<T> call) {
+        return call.doOnError(error -> LOG.debug("The stalled workflows cannot be woken: {}", ErrorMessages.of(error)))
+                .retryWhen(BackoffRetry.of(BACKOFF, error -> true, time));
     }
 
     /** Without a worker there is no code that could be the cure. */

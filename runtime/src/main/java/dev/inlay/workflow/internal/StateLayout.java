@@ -34,7 +34,7 @@ final class StateLayout {
     private static final String CUSTOM_STATUS = "customStatus";
     private static final String PROPAGATED_HISTORY = "propagated-history";
     private static final String RECENT_EVENTS = "inlay.recent-events";
-    private static final String HISTORY = "history-";
+
     private static final String INBOX = "inbox-";
 
     static final List<String> OPTIONAL = List.of(CUSTOM_STATUS, PROPAGATED_HISTORY, RECENT_EVENTS);
@@ -72,30 +72,31 @@ final class StateLayout {
         }
     }
 
-    static Writes writes(Instance before, Commit commit) {
+    static Writes writes(Instance before, Commit commit, HistoryLayout history) {
         List<StateChange> hidden = new ArrayList<>();
         List<StateChange> atomic = new ArrayList<>();
         List<StateChange> obsolete = new ArrayList<>();
         int oldHistory = before.history().events().size();
-        int first = commit.generation() == before.generation() ? oldHistory : 0;
-        // Each of them is valid without the rest of the commit, and there can be thousands.
-        commit.replaced().forEach((index, event) -> hidden.add(set(key(HISTORY, index), event)));
-        int newHistory = first + commit.appended().size();
-        for (int i = first; i < newHistory; i++) {
-            HistoryEvent event = commit.appended().get(i - first);
-            // A retry keeps most of its history, which may not fit into one transaction.
-            if (i >= oldHistory || !event.equals(before.history().events().get(i))) {
-                (i < oldHistory ? atomic : hidden).add(set(key(HISTORY, i), event));
-            }
-        }
+        int newHistory = (commit.generation() == before.generation() ? oldHistory : 0)
+                + commit.appended().size();
+        Writes writes = new Writes(
+                hidden,
+                atomic,
+                obsolete,
+                BackendWorkflowStateMetadata.newBuilder()
+                        .setGeneration(commit.generation())
+                        .setHistoryLength(newHistory)
+                        .setInboxLength(commit.inbox().size())
+                        .build());
+        history.write(before, commit, writes);
         for (int i = before.keptOfInbox(commit); i < commit.inbox().size(); i++) {
             (i < before.inbox().size() ? atomic : hidden)
                     .add(set(key(INBOX, i), commit.inbox().get(i)));
         }
-        delete(obsolete, HISTORY, newHistory, oldHistory);
-        delete(obsolete, INBOX, commit.inbox().size(), before.inbox().size());
+        deleteInbox(obsolete, commit.inbox().size(), before.inbox().size());
         // daprd expects the key beside every history.
-        if ((oldHistory == 0 && newHistory > 0) || !Objects.equals(before.customStatus(), commit.customStatus())) {
+        if ((oldHistory == 0 && newHistory > 0 && !history.isCompact())
+                || !Objects.equals(before.customStatus(), commit.customStatus())) {
             atomic.add(set(
                     CUSTOM_STATUS,
                     Objects.requireNonNullElse(commit.customStatus(), StringValue.getDefaultInstance())));
@@ -107,15 +108,7 @@ final class StateLayout {
                     recent.getTimesCount() == 0 ? null : StateValue.raw(recent.toByteArray()),
                     EXPIRING));
         }
-        return new Writes(
-                hidden,
-                atomic,
-                obsolete,
-                BackendWorkflowStateMetadata.newBuilder()
-                        .setGeneration(commit.generation())
-                        .setHistoryLength(newHistory)
-                        .setInboxLength(commit.inbox().size())
-                        .build());
+        return writes;
     }
 
     /** @param writeId is never used again, so no two values are equal */
@@ -131,27 +124,27 @@ final class StateLayout {
     }
 
     /** @param present those of the {@link #OPTIONAL} keys that exist. Some stores refuse to delete others */
-    static Writes purge(Instance instance, Set<String> present) {
-        List<StateChange> obsolete = new ArrayList<>();
-        delete(obsolete, HISTORY, 0, instance.history().events().size());
-        delete(obsolete, INBOX, 0, instance.inbox().size());
+    static Writes purge(Instance instance, Set<String> present, HistoryLayout history) {
+        List<StateChange> obsolete =
+                new ArrayList<>(history.truncate(0, instance.history().events().size()));
+        deleteInbox(obsolete, 0, instance.inbox().size());
         List<StateChange> atomic = present.stream()
                 .map(key -> new StateChange(key, null, Map.of()))
                 .toList();
         return new Writes(List.of(), atomic, obsolete, null);
     }
 
-    private static StateChange set(String key, Message value) {
+    static StateChange set(String key, Message value) {
         return new StateChange(key, StateValue.raw(value.toByteArray()), Map.of());
     }
 
-    private static void delete(List<StateChange> changes, String prefix, int from, int to) {
+    private static void deleteInbox(List<StateChange> changes, int from, int to) {
         for (int i = from; i < to; i++) {
-            changes.add(new StateChange(key(prefix, i), null, Map.of()));
+            changes.add(new StateChange(key(INBOX, i), null, Map.of()));
         }
     }
 
-    private static String key(String prefix, int index) {
+    static String key(String prefix, int index) {
         String digits = Integer.toString(index);
         return prefix + "0".repeat(Math.max(0, 6 - digits.length())) + digits;
     }
@@ -191,22 +184,23 @@ final class StateLayout {
         if (metadata.getGeneration() > 1) {
             keys.add(RECENT_EVENTS);
         }
-        IntStream.range(0, (int) metadata.getHistoryLength()).forEach(i -> keys.add(key(HISTORY, i)));
+        IntStream.range(0, (int) metadata.getHistoryLength()).forEach(i -> keys.add(key(HistoryLayout.PREFIX, i)));
         IntStream.range(0, (int) metadata.getInboxLength()).forEach(i -> keys.add(key(INBOX, i)));
         return keys;
     }
 
     /** @throws IllegalStateException if an event is missing or cannot be read */
-    static Instance decode(String id, BackendWorkflowStateMetadata metadata, Map<String, StoredValue> values) {
+    static Instance decode(
+            String id, BackendWorkflowStateMetadata metadata, Map<String, StoredValue> values, HistoryLayout layout) {
         StoredValue status = values.get(CUSTOM_STATUS);
         StoredValue recent = values.get(RECENT_EVENTS);
-        List<HistoryEvent> history = events(id, HISTORY, metadata.getHistoryLength(), values);
+        List<HistoryEvent> history = layout.read(id, metadata.getHistoryLength(), values);
         return new Instance(
                 id,
                 new Commit(
                         metadata.getGeneration(),
                         history,
-                        withUnfinishedStep(history, events(id, INBOX, metadata.getInboxLength(), values)),
+                        withUnfinishedStep(history, inbox(id, metadata.getInboxLength(), values)),
                         status == null ? null : customStatus(id, status.value().bytes()),
                         recent == null
                                 ? null
@@ -248,20 +242,22 @@ final class StateLayout {
         return bytes.length == 0 ? null : parse(StringValue.parser(), id, CUSTOM_STATUS, bytes);
     }
 
-    private static List<HistoryEvent> events(String id, String prefix, long count, Map<String, StoredValue> values) {
-        List<HistoryEvent> events = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            String key = key(prefix, i);
-            StoredValue stored = values.get(key);
-            if (stored == null) {
-                throw damaged(id, key, "is missing", null);
-            }
-            events.add(parse(HistoryEvent.parser(), id, key, stored.value().bytes()));
-        }
-        return events;
+    private static List<HistoryEvent> inbox(String id, long count, Map<String, StoredValue> values) {
+        return IntStream.range(0, (int) count)
+                .mapToObj(i -> key(INBOX, i))
+                .map(key -> parse(HistoryEvent.parser(), id, key, required(id, key, values)))
+                .toList();
     }
 
-    private static <M> M parse(Parser<M> parser, String id, String key, byte[] bytes) {
+    static byte[] required(String id, String key, Map<String, StoredValue> values) {
+        StoredValue stored = values.get(key);
+        if (stored == null) {
+            throw damaged(id, key, "is missing", null);
+        }
+        return stored.value().bytes();
+    }
+
+    static <M> M parse(Parser<M> parser, String id, String key, byte[] bytes) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
@@ -269,7 +265,7 @@ final class StateLayout {
         }
     }
 
-    private static IllegalStateException damaged(String id, String key, String fault, @Nullable Throwable cause) {
+    static IllegalStateException damaged(String id, String key, String fault, @Nullable Throwable cause) {
         return new IllegalStateException(
                 "the state of the workflow '" + id + "' is damaged: its key '" + key + "' " + fault, cause);
     }

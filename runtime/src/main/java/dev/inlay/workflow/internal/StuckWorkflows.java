@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +38,7 @@ final class StuckWorkflows {
     private static final int MAX_DESCRIPTION = 500;
 
     private final WorkflowListener listener;
-    private final Predicate<String> isStalledHere;
+    private final BiPredicate<String, StuckReason> backsOffHere;
     private final TimeSource time;
 
     // Changed only under the lock of this.
@@ -50,9 +50,9 @@ final class StuckWorkflows {
     /** The times are monotonic, in nanoseconds. */
     private record Entry(StuckReason reason, String description, long since, long renewed, boolean isShown) {}
 
-    /** @param isStalledHere by the id of a workflow. The entry for its steps lasts that long, because its retries back off beyond the lease */
-    StuckWorkflows(WorkflowListener listener, Predicate<String> isStalledHere, TimeSource time) {
-        this.isStalledHere = isStalledHere;
+    /** @param backsOffHere whether the retries of a workflow back off beyond the lease for this reason. Its entry lasts that long */
+    StuckWorkflows(WorkflowListener listener, BiPredicate<String, StuckReason> backsOffHere, TimeSource time) {
+        this.backsOffHere = backsOffHere;
         this.listener = listener;
         this.time = time;
     }
@@ -139,8 +139,7 @@ final class StuckWorkflows {
 
     private synchronized void sweep() {
         entries.forEach((id, entry) -> {
-            if (time.since(entry.renewed()).compareTo(LEASE) >= 0
-                    && !(entry.reason().blocksSteps() && isStalledHere.test(id))) {
+            if (time.since(entry.renewed()).compareTo(LEASE) >= 0 && !backsOffHere.test(id, entry.reason())) {
                 uncount(entries.remove(id));
             }
         });

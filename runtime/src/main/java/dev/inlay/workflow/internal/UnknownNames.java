@@ -6,9 +6,9 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.time.Duration;
 import java.util.Set;
 import reactor.core.publisher.Mono;
@@ -49,19 +49,19 @@ record UnknownNames(Worker worker, TimeSource time) implements Worker {
     }
 
     @Override
-    public Mono<WorkflowResponse> run(Episode episode) {
-        String name = episode.run().name();
-        return worker.run(episode).flatMap(reply -> {
+    public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+        String name = workflowTask.run().name();
+        return worker.run(workflowTask).flatMap(reply -> {
             if (!isIn(reply, name)) {
                 return Mono.just(reply);
             }
             // The history stays as it is until this step is committed or cancelled.
-            return episode.past().stream().anyMatch(HistoryEvent::hasExecutionStarted)
+            return workflowTask.past().stream().anyMatch(HistoryEvent::hasExecutionStarted)
                     ? Mono.error(new StuckException(
                             StuckReason.UNKNOWN_NAME,
                             "no worker of this instance knows the workflow '" + name
                                     + "' any more (cure: deploy it again, or terminate the workflow)"))
-                    : Mono.delay(GRACE, time.scheduler()).flatMap(elapsed -> worker.run(episode));
+                    : Mono.delay(GRACE, time.scheduler()).flatMap(elapsed -> worker.run(workflowTask));
         });
     }
 

@@ -11,10 +11,10 @@ import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -168,16 +168,17 @@ public final class WorkerStreams implements Worker {
     }
 
     @Override
-    public Mono<WorkflowResponse> run(Episode episode) {
+    public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
         return run(
-                        new Key(episode.run().instanceId(), OF_WORKFLOW),
-                        episode.run().name(),
+                        new Key(workflowTask.run().instanceId(), OF_WORKFLOW),
+                        workflowTask.run().name(),
                         null,
                         item -> item.setWorkflowRequest(WorkflowRequest.newBuilder()
-                                .setInstanceId(episode.run().instanceId())
-                                .setExecutionId(StringValue.of(episode.run().executionId()))
-                                .addAllPastEvents(episode.past())
-                                .addAllNewEvents(episode.added())))
+                                .setInstanceId(workflowTask.run().instanceId())
+                                .setExecutionId(
+                                        StringValue.of(workflowTask.run().executionId()))
+                                .addAllPastEvents(workflowTask.past())
+                                .addAllNewEvents(workflowTask.added())))
                 .cast(WorkflowResponse.class);
     }
 

@@ -3,10 +3,10 @@ package dev.inlay.workflow.internal;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -45,10 +45,10 @@ final class Workers implements Worker {
     }
 
     @Override
-    public Mono<WorkflowResponse> run(Episode episode) {
-        String name = episode.run().name();
+    public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+        String name = workflowTask.run().name();
         return Mono.defer(() -> choose(own -> own.hasWorkflow(name), "@Workflow class with the name '" + name + "'")
-                .run(episode));
+                .run(workflowTask));
     }
 
     @Override
@@ -74,15 +74,15 @@ final class Workers implements Worker {
     }
 
     /** For a step whose events an earlier activation has left in the inbox. Fails during a quarantine; {@link WorkerCrashTracker} has that of the streams. */
-    Mono<Void> beforeRepeating(Episode episode) {
-        Run run = episode.run();
+    Mono<Void> beforeRepeating(WorkflowTask workflowTask) {
+        Run run = workflowTask.run();
         EmbeddedWorker own = embedded;
         return own == null || !own.hasWorkflow(run.name())
                 ? Mono.empty()
                 : repeat(
                         own,
                         run.name(),
-                        run.executionId() + "/" + episode.past().size());
+                        run.executionId() + "/" + workflowTask.past().size());
     }
 
     /** The same for an activity that may have begun before. */

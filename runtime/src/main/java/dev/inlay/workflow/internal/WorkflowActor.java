@@ -51,9 +51,10 @@ final class WorkflowActor {
     /** What all activations share. */
     record Parts(
             Activation.Settings settings,
+            boolean compactsHistory,
             Worker worker,
             Workers workers,
-            ObligationExecutor executor,
+            SideEffectExecutor executor,
             AttemptStops stops,
             Reminders reminders,
             StatusWatchers watchers,
@@ -67,7 +68,7 @@ final class WorkflowActor {
     private final TimeSource time;
     private final InstanceStore store;
     private final Activation activation;
-    private final ObligationRetries obligations;
+    private final SideEffectRetries sideEffects;
     private final PendingIndexUpdate indexRow;
     private final Serial serial = new Serial(this::fail);
     private final Disposable.Swap stepWork = Disposables.swap();
@@ -81,9 +82,9 @@ final class WorkflowActor {
         this.id = key.id();
         this.parts = parts;
         this.time = parts.time();
-        this.store = new InstanceStore(key, actors);
+        this.store = new InstanceStore(key, actors, parts.compactsHistory());
         this.activation = new Activation(id, store.state().activationId(), parts.settings());
-        this.obligations = new ObligationRetries(parts.executor(), parts.stuck(), this::receive, time);
+        this.sideEffects = new SideEffectRetries(parts.executor(), parts.stuck(), this::receive, time);
         // Not queued: a commit that came between would have its row taken for written.
         this.indexRow = new PendingIndexUpdate(id, parts.indexer(), serial, () -> handle(Signal.INDEX_UPDATED));
     }
@@ -160,16 +161,20 @@ final class WorkflowActor {
         } else if (command instanceof Command.CountCrash count) {
             await(
                     count.step(),
-                    parts.workers().beforeRepeating(count.episode()).thenReturn(new Input.CrashCounted(count.step())));
+                    parts.workers()
+                            .beforeRepeating(count.workflowTask())
+                            .thenReturn(new Input.CrashCounted(count.step())));
         } else if (command instanceof Command.RunCode run) {
-            await(run.step(), parts.worker().run(run.episode()).map(reply -> new Input.CodeReplied(run.step(), reply)));
+            await(
+                    run.step(),
+                    parts.worker().run(run.workflowTask()).map(reply -> new Input.CodeReplied(run.step(), reply)));
         } else if (command instanceof Command.Dispatch dispatch) {
             Step step = dispatch.step();
-            await(step, obligations.dispatch(dispatch.obligations()).map(all -> new Input.Dispatched(step, all)));
-        } else if (command instanceof Command.Fulfil fulfil) {
-            obligations.fulfil(fulfil, () -> submit(new Input.ObligationEnded(fulfil)));
+            await(step, sideEffects.dispatch(dispatch.sideEffects()).map(all -> new Input.Dispatched(step, all)));
+        } else if (command instanceof Command.Perform perform) {
+            sideEffects.perform(perform, () -> submit(new Input.SideEffectEnded(perform)));
         } else if (command instanceof Command.Withdraw withdraw) {
-            obligations.withdraw(withdraw);
+            sideEffects.withdraw(withdraw);
         } else if (command instanceof Command.MeasureStep measure) {
             parts.observer().stepEnded(measure.step());
         } else if (command instanceof Command.ReportStuck report) {

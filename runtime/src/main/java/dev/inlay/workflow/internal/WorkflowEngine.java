@@ -13,6 +13,7 @@ import dev.inlay.workflow.internal.activation.Activation;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
+import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.search.Indexer;
 import dev.inlay.workflow.internal.search.StoredWorkflows;
 import dev.inlay.workflow.internal.search.WorkflowSearch;
@@ -60,7 +61,7 @@ public final class WorkflowEngine {
         this.observer = new WorkflowObserver(context.telemetry(), context.maxBodySize(), time);
         this.workers = new Workers(new WorkerStreams(this::workersChanged, this::deliverLate, time));
         this.diagnosis = new Diagnosis(actors, types, workers, time);
-        this.stuck = new StuckWorkflows(observer.listener(), this::isStalledHere, time);
+        this.stuck = new StuckWorkflows(observer.listener(), this::backsOffHere, time);
         this.limited = new LimitedWorker(
                 observer.observe(workers),
                 settings,
@@ -77,7 +78,7 @@ public final class WorkflowEngine {
                 stops, messenger, this::findActive, stuck, LimitedWorker.activitySlots(settings), time);
         this.queues = new Queues(queueRoutes, types, messenger, time);
         ActivityLeases leases = new ActivityLeases(actors, time);
-        ObligationExecutor executor = new ObligationExecutor(
+        SideEffectExecutor executor = new SideEffectExecutor(
                 context.app(), settings, reminders, messenger, queues, activities, leases, workers, time);
         StoredWorkflows stored = storedWorkflows(context, types, actors);
         Indexer indexer =
@@ -97,6 +98,7 @@ public final class WorkflowEngine {
                                 settings.commitOrder(),
                                 executor::expiry,
                                 run -> queueRoutes.apply(run) != null),
+                        settings.compactsHistory(),
                         worker,
                         workers,
                         executor,
@@ -188,9 +190,12 @@ public final class WorkflowEngine {
         return workflows.find(instanceId);
     }
 
-    private boolean isStalledHere(String instanceId) {
+    private boolean backsOffHere(String instanceId, StuckReason reason) {
         WorkflowMetadata status = workflows.status(instanceId);
-        return status != null && status.getRuntimeStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_STALLED;
+        return status != null
+                && (reason == StuckReason.UNKNOWN_NAME
+                        || (reason.blocksSteps()
+                                && status.getRuntimeStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_STALLED));
     }
 
     private boolean isLoaded(String instanceId) {

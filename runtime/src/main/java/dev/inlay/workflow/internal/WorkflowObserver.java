@@ -12,11 +12,11 @@ import dev.inlay.telemetry.internal.InternalTelemetry;
 import dev.inlay.telemetry.internal.WorkflowListener;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Commit;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.Step;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import io.micrometer.tracing.Span;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,10 +92,10 @@ final class WorkflowObserver {
     Worker observe(Worker worker) {
         return new Worker() {
             @Override
-            public Mono<WorkflowResponse> run(Episode episode) {
-                return worker.run(episode)
+            public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+                return worker.run(workflowTask)
                         .doOnError(error -> listener.workflowEnded(
-                                episode.run().name(), WorkflowListener.RECOVERABLE, Duration.ZERO));
+                                workflowTask.run().name(), WorkflowListener.RECOVERABLE, Duration.ZERO));
             }
 
             @Override

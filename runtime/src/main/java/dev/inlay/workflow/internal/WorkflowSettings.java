@@ -16,19 +16,21 @@ import java.util.Map;
  * @param maxWorkflows how many steps the workers of this instance get at a time; 0 for no limit
  * @param maxActivities the same for activities
  * @param retention how long a workflow is kept after its end, by the field of {@code stateRetentionPolicy}
+ * @param compactsHistory see {@link HistoryLayout}
  */
 public record WorkflowSettings(
         boolean writesDaprReminders,
         int maxWorkflows,
         int maxActivities,
         Map<String, Duration> retention,
-        GlobalLimits globalLimits) {
+        GlobalLimits globalLimits,
+        boolean compactsHistory) {
 
     static final String ANY_END = "anyTerminal";
 
     WorkflowSettings(
             boolean writesDaprReminders, int maxWorkflows, int maxActivities, Map<String, Duration> retention) {
-        this(writesDaprReminders, maxWorkflows, maxActivities, retention, GlobalLimits.NONE);
+        this(writesDaprReminders, maxWorkflows, maxActivities, retention, GlobalLimits.NONE, false);
     }
 
     /** @param workflow {@code spec.workflow} of the Configuration */
@@ -46,18 +48,25 @@ public record WorkflowSettings(
                 Math.max(0, workflow.integer("maxConcurrentWorkflowInvocations", 0)),
                 Math.max(0, workflow.integer("maxConcurrentActivityInvocations", 0)),
                 Map.copyOf(retention),
-                GlobalLimits.read(workflow));
+                GlobalLimits.read(workflow),
+                false);
     }
 
     /** What the Configuration says about a status counts. */
     WorkflowSettings withDefaultRetention(Duration kept) {
         Map<String, Duration> all = new HashMap<>(retention);
         all.putIfAbsent(ANY_END, kept);
-        return new WorkflowSettings(writesDaprReminders, maxWorkflows, maxActivities, Map.copyOf(all), globalLimits);
+        return new WorkflowSettings(
+                writesDaprReminders, maxWorkflows, maxActivities, Map.copyOf(all), globalLimits, compactsHistory);
     }
 
     WorkflowSettings withDaprReminders(boolean writes) {
-        return new WorkflowSettings(writes, maxWorkflows, maxActivities, retention, globalLimits);
+        return new WorkflowSettings(writes, maxWorkflows, maxActivities, retention, globalLimits, compactsHistory);
+    }
+
+    WorkflowSettings withCompactHistory(boolean compacts) {
+        return new WorkflowSettings(
+                writesDaprReminders, maxWorkflows, maxActivities, retention, globalLimits, compacts);
     }
 
     CommitOrder commitOrder() {

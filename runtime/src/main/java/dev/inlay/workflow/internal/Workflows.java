@@ -28,6 +28,7 @@ import dev.inlay.workflow.internal.core.WorkflowException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -277,10 +278,13 @@ public final class Workflows {
 
     /** Runs a failed workflow again under its id: see {@link RetryPlan}. */
     public Mono<Void> retry(String instanceId, boolean mayStartOver) {
-        return read(instanceId)
-                .map(RetryPlan::new)
-                .flatMap(plan -> queuedRetries.retry(
-                        instanceId, plan, patiently(messenger.retry(plan.failedRun(mayStartOver)))));
+        return read(instanceId).flatMap(failed -> {
+            RetryPlan plan = new RetryPlan(failed);
+            return queuedRetries.retry(
+                    Objects.requireNonNull(failed.run()),
+                    plan,
+                    patiently(messenger.retry(plan.failedRun(mayStartOver))));
+        });
     }
 
     /** Empty if there is no such workflow. Activates nothing, and needs no worker. */
@@ -306,23 +310,40 @@ public final class Workflows {
 
     /** The first status that meets a condition. Waits without a limit, also for a workflow that does not exist yet. */
     public Mono<WorkflowMetadata> await(String instanceId, Predicate<WorkflowMetadata> condition) {
-        return statuses(instanceId, status(instanceId)).filter(condition).next();
+        return statuses(instanceId, polled(status(instanceId)))
+                .filter(condition)
+                .next();
     }
 
     /** The same for a workflow that has existed. Empty if it is purged, because its retention may be over before a poll. */
     public Mono<WorkflowMetadata> awaitUnlessPurged(String instanceId, Predicate<WorkflowMetadata> condition) {
+        return awaitUnlessPurged(instanceId, condition, Mono.empty());
+    }
+
+    private Mono<WorkflowMetadata> awaitUnlessPurged(
+            String instanceId, Predicate<WorkflowMetadata> condition, Mono<?> firstPoll) {
         WorkflowMetadata purged = WorkflowMetadata.getDefaultInstance();
-        return statuses(instanceId, status(instanceId).defaultIfEmpty(purged))
+        return statuses(instanceId, firstPoll.thenMany(polled(status(instanceId).defaultIfEmpty(purged))))
                 .filter(status -> status.equals(purged) || condition.test(status))
                 .next()
                 .filter(status -> !status.equals(purged));
     }
 
-    private Flux<WorkflowMetadata> statuses(String instanceId, Mono<WorkflowMetadata> poll) {
+    /** Waits for the end of a workflow that the caller has just read. A remote host reports the status, so the first poll can wait. */
+    public Mono<WorkflowMetadata> awaitEndAfterRead(String instanceId) {
+        return awaitUnlessPurged(
+                instanceId,
+                Workflows::hasEnded,
+                Mono.defer(() -> actors.isHere(types.workflow(instanceId))
+                        ? Mono.empty()
+                        : Mono.delay(FOLLOW_DELAY, time.scheduler())));
+    }
+
+    private Flux<WorkflowMetadata> statuses(String instanceId, Flux<WorkflowMetadata> polls) {
         Flux<WorkflowMetadata> followed = Flux.defer(() -> actors.isHere(types.workflow(instanceId))
                 ? messenger.statuses(instanceId).delaySubscription(FOLLOW_DELAY, time.scheduler())
                 : messenger.statuses(instanceId));
-        return Flux.merge(watchers.watch(instanceId), polled(poll), followed, failureAfterClose());
+        return Flux.merge(watchers.watch(instanceId), polls, followed, failureAfterClose());
     }
 
     /** For a workflow in this instance. Fails when the engine closes, because the internal port would wait for the stream. */

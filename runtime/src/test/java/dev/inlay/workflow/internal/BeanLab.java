@@ -17,7 +17,7 @@ import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.WorkflowContext;
 import dev.inlay.workflow.WorkflowInfo;
 import dev.inlay.workflow.WorkflowStatus;
-import dev.inlay.workflow.internal.core.Episode;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import dev.inlay.workflow.internal.typed.ActivityBean;
 import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import dev.inlay.workflow.internal.typed.Proxies;
@@ -241,8 +241,8 @@ final class BeanLab implements AutoCloseable {
             implements EmbeddedWorker {
 
         @Override
-        public Mono<WorkflowResponse> run(Episode episode) {
-            return Mono.fromCallable(() -> worker.run(episode).block())
+        public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+            return Mono.fromCallable(() -> worker.run(workflowTask).block())
                     .delayUntil(step -> stepTime.get().then(network.latency()));
         }
 

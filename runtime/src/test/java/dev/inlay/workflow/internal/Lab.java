@@ -81,7 +81,7 @@ final class Lab {
     Duration stepTime = Duration.ZERO;
     boolean returnsTokens = true;
     int lossPercentage;
-    int episodes;
+    int workflowTasks;
     WorkflowSettings settings;
 
     private final int size;

@@ -93,7 +93,7 @@ final class LabInstance implements BlockClients, ComponentLookup, ComponentHandl
     private Mono<Void> run(WorkItem item) {
         String token = lab.returnsTokens ? item.getCompletionToken() : "";
         if (item.hasWorkflowRequest()) {
-            lab.episodes++;
+            lab.workflowTasks++;
             WorkflowResponse response = Flow.run(item.getWorkflowRequest(), lab.workflows::get);
             return Mono.delay(lab.stepTime, lab.clock).then(network.latency()).doOnSuccess(done -> engine.workers()
                     .reply(response.toBuilder().setCompletionToken(token).build()));

@@ -7,8 +7,8 @@ import dev.inlay.scheduler.JobTarget;
 import dev.inlay.workflow.internal.activation.RecoveryReminder;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.workflow.internal.core.Obligation;
-import dev.inlay.workflow.internal.core.Obligations;
+import dev.inlay.workflow.internal.core.SideEffect;
+import dev.inlay.workflow.internal.core.SideEffectPlanner;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -49,9 +49,9 @@ record RecoveryInvariant(Lab lab) {
     }
 
     private void checkUnguarded(Instance instance) {
-        List<Obligation.Kind> owed = Obligations.all(instance).stream()
-                .filter(each -> !isFulfilled(each))
-                .map(Obligation::kind)
+        List<SideEffect.Kind> owed = SideEffectPlanner.all(instance).stream()
+                .filter(each -> !isPerformed(each))
+                .map(SideEffect::kind)
                 .toList();
         if (!owed.isEmpty() || !instance.inbox().isEmpty()) {
             lab.failures.add(new AssertionError("'" + instance.id() + "' has no guard, but owes " + owed + " and has "
@@ -59,25 +59,25 @@ record RecoveryInvariant(Lab lab) {
         }
     }
 
-    private boolean isFulfilled(Obligation obligation) {
-        String id = obligation.run().instanceId();
-        int task = obligation.event().getEventId();
-        return switch (obligation.kind()) {
+    private boolean isPerformed(SideEffect sideEffect) {
+        String id = sideEffect.run().instanceId();
+        int task = sideEffect.event().getEventId();
+        return switch (sideEffect.kind()) {
             case RUN_ACTIVITY ->
-                hasReminder(id + "::" + task + "::" + obligation.run().generation(), name -> true);
+                hasReminder(id + "::" + task + "::" + sideEffect.run().generation(), name -> true);
             case CREATE_TIMER -> hasReminder(id, name -> (name + "-").startsWith(Reminders.TIMER + task + "-"));
             case START_CHILD ->
-                stored(obligation.event().getChildWorkflowInstanceCreated().getInstanceId())
+                stored(sideEffect.event().getChildWorkflowInstanceCreated().getInstanceId())
                         .exists();
-            case TELL_PARENT -> isKnownToParent(obligation);
+            case TELL_PARENT -> isKnownToParent(sideEffect);
             default -> true;
         };
     }
 
-    private boolean isKnownToParent(Obligation end) {
+    private boolean isKnownToParent(SideEffect end) {
         Instance parent = stored(
                 end.run().start().getParentInstance().getWorkflowInstance().getInstanceId());
-        return Obligations.all(parent).stream().noneMatch(each -> each.kind() == Obligation.Kind.START_CHILD);
+        return SideEffectPlanner.all(parent).stream().noneMatch(each -> each.kind() == SideEffect.Kind.START_CHILD);
     }
 
     private boolean hasReminder(String actorId, Predicate<String> name) {

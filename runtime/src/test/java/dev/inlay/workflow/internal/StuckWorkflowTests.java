@@ -284,7 +284,12 @@ class StuckWorkflowTests {
             lab.pass(Duration.ofMinutes(5));
 
             assertThat(lab.status("a").getRuntimeStatus()).isEqualTo(ORCHESTRATION_STATUS_RUNNING);
-            assertStuck("a", "unknown_name", "'wait'");
+            lab.scheduler.writes = 0;
+            for (int i = 0; i < 60; i++) {
+                lab.pass(Duration.ofSeconds(10));
+                assertStuck("a", "unknown_name", "'wait'");
+            }
+            assertThat(lab.scheduler.writes).as("reminders in ten minutes").isEqualTo(10);
             lab.instances.get(0).connectWorker();
             assertThat(lab.output("a")).isEqualTo("done");
             assertNoneStuck("a");

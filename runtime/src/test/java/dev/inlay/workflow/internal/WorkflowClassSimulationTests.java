@@ -43,6 +43,7 @@ class WorkflowClassSimulationTests {
 
     private static BeanLab lab(long seed, boolean writesDaprReminders) {
         BeanLab beans = new BeanLab(seed, 3, writesDaprReminders);
+        beans.lab.settings = beans.lab.settings.withCompactHistory(!writesDaprReminders);
         beans.failing.add("broken");
         beans.deploy(WorkflowClassSimulationTests::code);
         return beans;
@@ -92,6 +93,8 @@ class WorkflowClassSimulationTests {
                 beans.repeat(client -> client.start(Script.class, "w", script -> script.run("")));
                 for (int incident = 0; incident < 24; incident++) {
                     lab.pass(Duration.ofMillis(lab.random.nextInt(lab.random.nextBoolean() ? 30 : 8_000)));
+                    // Replaced instances differ in their layout, as while the setting is rolled out or back.
+                    lab.settings = lab.settings.withCompactHistory(!writesDaprReminders && incident % 3 != 0);
                     int victim = lab.random.nextInt(lab.instances.size());
                     switch (lab.random.nextInt(3)) {
                         case 0 -> lab.kill(victim);

@@ -115,7 +115,7 @@ class WorkflowQueueCostTests {
 
     private static void useQueue(BeanLab beans, int concurrency) {
         beans.queues = Map.of("orders", QueueSettings.of(concurrency, null, null));
-        beans.deployClasses(WorkflowQueueTests.Queued.class);
+        beans.deployClasses(QueueScenarios.Queued.class);
     }
 
     private static Mono<String> start(WorkflowClient client, int number) {

@@ -75,7 +75,7 @@ class WorkflowRaceTests {
                 "job",
                 flow -> flow.join(flow.begin(action -> action.getScheduleTaskBuilder()
                         .setName("echo")
-                        .setTaskExecutionId("attempt-" + lab.episodes)
+                        .setTaskExecutionId("attempt-" + lab.workflowTasks)
                         .setInput(StringValue.of("done")))));
         List<Job> reminders = new ArrayList<>();
         lab.scheduler.onAdd = job -> {

@@ -63,7 +63,7 @@ class WorkflowScaleTests {
 
         assertThat(lab.output("a")).isEqualTo("" + count);
         assertThat(lab.activities.size()).isEqualTo(count);
-        assertThat(lab.episodes).isLessThan(count / 10);
+        assertThat(lab.workflowTasks).isLessThan(count / 10);
         assertThat(lab.store.operations).isLessThan(6L * count);
         assertThat(lab.scheduler.writes).isLessThan(2 * count);
     }
@@ -119,7 +119,7 @@ class WorkflowScaleTests {
         lab.pass(Duration.ofMinutes(10));
 
         assertThat(lab.store.writes + lab.scheduler.writes).isEqualTo(writes);
-        assertThat(lab.episodes).isEqualTo(count);
+        assertThat(lab.workflowTasks).isEqualTo(count);
         assertThat(lab.scheduler.jobs).hasSize(count);
     }
 
@@ -194,7 +194,7 @@ class WorkflowScaleTests {
     @Test
     void theLimitOfANameHoldsUpNoOtherName() {
         GlobalLimits limits = new GlobalLimits(0, 3, Map.of(), Map.of("slow", 2));
-        Lab lab = lab(3, new WorkflowSettings(true, 0, 0, Map.of(), limits));
+        Lab lab = lab(3, new WorkflowSettings(true, 0, 0, Map.of(), limits, false));
 
         startAll(lab, 9, "call", "slow");
         lab.pass(Duration.ofSeconds(5));
@@ -208,7 +208,7 @@ class WorkflowScaleTests {
     @ValueSource(booleans = {false, true})
     void aGlobalLimitHoldsForAllInstancesWhileActorsMove(boolean writesDaprReminders) {
         GlobalLimits limits = new GlobalLimits(2, 2, Map.of(), Map.of());
-        Lab lab = lab(3, new WorkflowSettings(writesDaprReminders, 0, 0, Map.of(), limits));
+        Lab lab = lab(3, new WorkflowSettings(writesDaprReminders, 0, 0, Map.of(), limits, false));
         startAll(lab, 9, "call", "slow");
 
         for (int move = 0; move < 4; move++) {
@@ -226,7 +226,8 @@ class WorkflowScaleTests {
 
     @Test
     void anInstanceThatStopsDoesNotWaitForPermits() {
-        Lab lab = lab(1, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(0, 1, Map.of(), Map.of())));
+        Lab lab =
+                lab(1, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(0, 1, Map.of(), Map.of()), false));
         startAll(lab, 5, "call", "slow");
         lab.pass(Duration.ofSeconds(5));
 
@@ -237,13 +238,14 @@ class WorkflowScaleTests {
 
     @Test
     void theLimitOfStepsHoldsForAllInstances() {
-        Lab lab = lab(3, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(2, 0, Map.of(), Map.of())));
+        Lab lab =
+                lab(3, new WorkflowSettings(false, 0, 0, Map.of(), new GlobalLimits(2, 0, Map.of(), Map.of()), false));
         lab.stepTime = Duration.ofSeconds(20);
 
         startAll(lab, 9, "call", "echo");
         lab.pass(Duration.ofSeconds(10));
 
-        assertThat(lab.episodes).isEqualTo(2);
+        assertThat(lab.workflowTasks).isEqualTo(2);
         IntStream.range(0, 9).forEach(number -> lab.output("w" + number));
     }
 

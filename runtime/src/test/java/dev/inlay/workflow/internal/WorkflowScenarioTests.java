@@ -58,7 +58,7 @@ class WorkflowScenarioTests {
 
             assertThat(lab.output("a")).isEqualTo("2000");
             assertThat(lab.activities).hasSize(2000).doesNotHaveDuplicates();
-            assertThat(lab.episodes).isLessThan(200);
+            assertThat(lab.workflowTasks).isLessThan(200);
             assertThat(lab.store.operations).isLessThan(3 * 2000);
         }
 
@@ -192,7 +192,7 @@ class WorkflowScenarioTests {
             lab.start("timers", "a", "");
 
             assertThat(lab.output("a")).isEmpty();
-            assertThat(lab.episodes).isEqualTo(2);
+            assertThat(lab.workflowTasks).isEqualTo(2);
         }
 
         @Test

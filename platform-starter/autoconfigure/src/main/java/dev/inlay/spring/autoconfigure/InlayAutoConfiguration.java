@@ -141,6 +141,7 @@ public class InlayAutoConfiguration {
         InlayRuntime runtime = builder.build();
         LazyWorkflows workflows = runtime.client(LazyWorkflows.class);
         workflows.writeDaprReminders(properties.workflows().daprReminders());
+        workflows.compactHistory(properties.workflows().compactHistory());
         Optional.ofNullable(properties.workflows().retention()).ifPresent(workflows::retain);
         StoredContext stored = context.getBean(StoredContext.class);
         workflows.store(stored);

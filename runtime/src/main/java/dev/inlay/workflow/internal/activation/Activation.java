@@ -4,9 +4,9 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.activation.Command.Action;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.StopRules;
 import dev.inlay.workflow.internal.core.StuckReason;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /**
  * One activation of a workflow, as a state machine: the same inputs always give the same commands. Not thread-safe.
  *
- * <p>The crash protocol keeps one invariant: while a stored workflow has due events in its inbox, an unfulfilled obligation or an outdated
+ * <p>The crash protocol keeps one invariant: while a stored workflow has due events in its inbox, an unfinished side effect or an outdated
  * row in the index, the scheduler has a {@link RecoveryReminder} for it. The comments below refer to its rules:
  *
  * <ol>
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  *       replaced would otherwise drop a result that its successor waits for.
  *   <li>The reminder is deleted or acknowledged only when no work is pending, or when the next one exists.
  *   <li>The reminder of another activation is acknowledged only after a write that fences that activation. This one then repeats all
- *       obligations of the history, under its own reminder.
+ *       side effects of the history, under its own reminder.
  *   <li>Any failure closes the activation and leaves the reminder, because the outcome of a failed write is unknown.
  * </ol>
  */
@@ -41,11 +41,11 @@ public final class Activation {
             CommitOrder order,
             Function<HistoryEvent, Optional<Instant>> expiry,
             Predicate<Run> hasQueue) {
-        List<Obligation> needed(List<Obligation> all) {
+        List<SideEffect> needed(List<SideEffect> all) {
             return all.stream()
-                    .filter(each -> each.kind() != Obligation.Kind.SCHEDULE_PURGE
+                    .filter(each -> each.kind() != SideEffect.Kind.SCHEDULE_PURGE
                             || expiry.apply(each.event()).isPresent())
-                    .filter(each -> each.kind() != Obligation.Kind.LEAVE_QUEUE || hasQueue.test(each.run()))
+                    .filter(each -> each.kind() != SideEffect.Kind.LEAVE_QUEUE || hasQueue.test(each.run()))
                     .toList();
         }
     }
@@ -67,7 +67,7 @@ public final class Activation {
     private final RecoveryReminder reminder;
     private final Mailbox mailbox;
     private final StepLifecycle steps;
-    private final PendingObligations obligations;
+    private final PendingSideEffects sideEffects;
     private RequestRules requests;
     private State state = new State.Unloaded();
     private InboxFlushTimer flushTimer = InboxFlushTimer.STOPPED;
@@ -82,8 +82,8 @@ public final class Activation {
         this.reminder = new RecoveryReminder(context, activationId);
         this.mailbox = new Mailbox(context);
         this.steps = new StepLifecycle(context, mailbox);
-        this.obligations = new PendingObligations(context);
-        this.requests = new RequestRules(context, mailbox, steps, obligations);
+        this.sideEffects = new PendingSideEffects(context);
+        this.requests = new RequestRules(context, mailbox, steps, sideEffects);
     }
 
     /** The stored workflow that the commands refer to. The caller must not change it. */
@@ -130,8 +130,8 @@ public final class Activation {
             enter(new State.Closed(failed.refusal())); // Rule 5.
         } else if (input instanceof Input.OfStep ofStep) {
             steps.on(ofStep);
-        } else if (input instanceof Input.ObligationEnded ended) {
-            obligations.remove(ended.command());
+        } else if (input instanceof Input.SideEffectEnded ended) {
+            sideEffects.remove(ended.command());
             if (instance().hasEnded()) {
                 mailbox.rereadHeld();
             }
@@ -176,10 +176,10 @@ public final class Activation {
         } else if (next instanceof State.TakingOver takeover) {
             callStore(new Command.Fence(takeover.isRecovery()));
         } else if (next instanceof State.Purging purging) {
-            obligations.withdrawAll();
+            sideEffects.withdrawAll();
             callStore(new Command.Purge(purging.isByRetention(), reminder.name()));
         } else if (next instanceof State.Closed) {
-            obligations.withdrawAll();
+            sideEffects.withdrawAll();
             context.emit(Action.CLOSE);
         }
     }
@@ -197,17 +197,17 @@ public final class Activation {
     private boolean leavesWork(State next) {
         if (next instanceof State.Committing committing) {
             Commit commit = committing.write().commit();
-            return !commit.inbox().isEmpty() || needRecovery(committing.obligations()) || changesIndex(commit);
+            return !commit.inbox().isEmpty() || needRecovery(committing.sideEffects()) || changesIndex(commit);
         } else if (next instanceof State.Verifying verifying) {
-            return needRecovery(verifying.obligations());
+            return needRecovery(verifying.sideEffects());
         } else if (next instanceof State.TakingOver takeover) {
-            return needRecovery(takeover.obligations()) || takeover.repairsIndex();
+            return needRecovery(takeover.sideEffects()) || takeover.repairsIndex();
         }
         return next instanceof State.Purging && indexRow != IndexRow.NONE;
     }
 
-    private static boolean needRecovery(List<Obligation> all) {
-        return all.stream().anyMatch(Obligation::needsRecovery);
+    private static boolean needRecovery(List<SideEffect> all) {
+        return all.stream().anyMatch(SideEffect::needsRecovery);
     }
 
     private boolean changesIndex(Commit commit) {
@@ -219,20 +219,22 @@ public final class Activation {
     }
 
     private boolean hasPendingEffects() {
-        return obligations.needRecovery() || indexRow == IndexRow.OUTDATED;
+        return sideEffects.needRecovery() || indexRow == IndexRow.OUTDATED;
     }
 
     /** Rules 3 and 4. The reminder that has fired is acknowledged on the return to {@link State.Ready}. */
     private State wake(Request.Wake wake) {
         String name = wake.reminder();
+        boolean awaitsDeployment = instance().isBlocked() || steps.lacksCode();
         reminder.fired(name);
         steps.reminderFired(name);
         isSpuriousWakeup = !RecoveryReminder.matches(name) && instance().inbox().isEmpty();
         State next = reminder.isOwn(name) ? State.READY : takeOver(name);
         if (!hasPendingWork() && !leavesWork(next)) {
             return next;
-        } else if (instance().isBlocked() && !steps.isActive() && !hasPendingEffects() && !leavesWork(next)) {
-            return reminder.backOffBefore(next, indexRow != IndexRow.NONE);
+        } else if (awaitsDeployment && !steps.isActive() && !hasPendingEffects() && !leavesWork(next)) {
+            return reminder.backOffBefore(
+                    next, indexRow != IndexRow.NONE && instance().isBlocked());
         }
         // The reminder also retries a step that cannot run, and keeps it reported as stuck.
         return reminder.renewBefore(next, wake.hasBacklog() && !steps.isInboxDue());
@@ -241,9 +243,9 @@ public final class Activation {
     private State takeOver(String name) {
         boolean isIndexed = indexRow != IndexRow.NONE;
         if (RecoveryReminder.matches(name)) {
-            return new State.TakingOver(true, isIndexed, obligations.ofHistory());
+            return new State.TakingOver(true, isIndexed, sideEffects.ofHistory());
         }
-        // daprd leaves no obligations. But its reminder for a start may be early, so the run gets its own.
+        // daprd leaves no side effects. But its reminder for a start may be early, so the run gets its own.
         List<HistoryEvent> events =
                 name.startsWith(Run.START_REMINDER) ? instance().inbox() : List.of();
         // daprd writes no index either, and new code finds a stalled workflow only by its row.
@@ -263,14 +265,14 @@ public final class Activation {
     /** Rule 2: what had to wait for the store. */
     private State afterStoreCall() {
         if (state instanceof State.Committing committing) {
-            List<Obligation> deletions = committed(committing.write().commit());
-            obligations.begin(committing.obligations(), false);
-            obligations.begin(deletions, false);
+            List<SideEffect> deletions = committed(committing.write().commit());
+            sideEffects.begin(committing.sideEffects(), false);
+            sideEffects.begin(deletions, false);
             mailbox.committed(committing.events());
         } else if (state instanceof State.Verifying verifying) {
-            obligations.begin(verifying.obligations(), true);
+            sideEffects.begin(verifying.sideEffects(), true);
         } else if (state instanceof State.TakingOver takeover) {
-            obligations.begin(takeover.obligations(), true);
+            sideEffects.begin(takeover.sideEffects(), true);
             if (takeover.repairsIndex()) {
                 updateIndex(Action.REPAIR_INDEX_ROW);
             }
@@ -282,12 +284,12 @@ public final class Activation {
     }
 
     /** Returns the deletions of obsolete timers. */
-    private List<Obligation> committed(Commit commit) {
+    private List<SideEffect> committed(Commit commit) {
         if (changesIndex(commit)) {
             updateIndex(instance().run() == null ? Action.INSERT_INDEX_ROW : Action.UPDATE_INDEX_ROW);
         }
         boolean mayStop = StopRules.mayStop(instance(), commit);
-        List<Obligation> deletions = obligations.apply(commit);
+        List<SideEffect> deletions = sideEffects.apply(commit);
         boolean hasProgressed = !commit.appended().isEmpty() && !instance().isBlocked();
         context.emit(new Command.ClearStuck(hasProgressed ? null : StuckReason.STORE));
         instanceChanged();
@@ -307,7 +309,7 @@ public final class Activation {
     }
 
     private void instanceChanged() {
-        requests = new RequestRules(context, mailbox, steps, obligations);
+        requests = new RequestRules(context, mailbox, steps, sideEffects);
         context.emit(Action.PUBLISH_STATUS);
     }
 
@@ -328,7 +330,7 @@ public final class Activation {
             reminder.delete();
         }
         boolean expectsNothing = instance().hasEnded() || !instance().exists() || isSpuriousWakeup;
-        if (expectsNothing && obligations.isEmpty() && !mailbox.hasWaiting()) {
+        if (expectsNothing && sideEffects.isEmpty() && !mailbox.hasWaiting()) {
             context.emit(Action.CLOSE_IF_UNUSED);
         }
     }

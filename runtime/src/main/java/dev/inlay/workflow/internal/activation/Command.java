@@ -1,11 +1,11 @@
 package dev.inlay.workflow.internal.activation;
 
 import dev.inlay.workflow.internal.core.Commit;
-import dev.inlay.workflow.internal.core.Episode;
-import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.SideEffect;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ public sealed interface Command {
     record Write(Commit commit, boolean isCopy) implements OfStore {}
 
     /** @param lostTimer gets a new reminder before the read */
-    record Verify(@Nullable Obligation lostTimer) implements OfStore {}
+    record Verify(@Nullable SideEffect lostTimer) implements OfStore {}
 
     /** @param stopsCreation whether a late first write of another activation must fail, too */
     record Fence(boolean stopsCreation) implements OfStore {}
@@ -39,23 +39,23 @@ public sealed interface Command {
     record DeleteReminder(String name) implements Command {}
 
     /** Answered by {@code CrashCounted}, or by {@code StepFailed} during a quarantine. */
-    record CountCrash(Step step, Episode episode) implements Command {}
+    record CountCrash(Step step, WorkflowTask workflowTask) implements Command {}
 
     /** Answered by {@code CodeReplied} or {@code StepFailed}. */
-    record RunCode(Step step, Episode episode) implements Command {}
+    record RunCode(Step step, WorkflowTask workflowTask) implements Command {}
 
-    /** Fulfils obligations before their commit. Answered by {@code Dispatched}. */
-    record Dispatch(Step step, List<Obligation> obligations) implements Command {}
+    /** Performs side effects before their commit. Answered by {@code Dispatched}. */
+    record Dispatch(Step step, List<SideEffect> sideEffects) implements Command {}
 
     /**
-     * Retries an obligation until it is fulfilled or withdrawn. Answered by {@code ObligationEnded}.
+     * Retries a side effect until it is performed or withdrawn. Answered by {@code SideEffectEnded}.
      *
-     * @param isRecovered whether an earlier activation may have fulfilled it
+     * @param isRecovered whether an earlier activation may have performed it
      * @param after the id of the one that must end first, or 0
      */
-    record Fulfil(long id, Obligation obligation, boolean isRecovered, long after) implements Command {}
+    record Perform(long id, SideEffect sideEffect, boolean isRecovered, long after) implements Command {}
 
-    /** No attempt of the obligation begins after the grace period. */
+    /** No attempt of the side effect begins after the grace period. */
     record Withdraw(long id, Duration grace) implements Command {}
 
     /** @param refusal null for an acknowledgement */

@@ -2,13 +2,13 @@ package dev.inlay.workflow.internal.activation;
 
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.SideEffect;
 import dev.inlay.workflow.internal.core.Step;
 
-/** Whether the obligations of a step follow its commit or precede it, and what depends on that. */
+/** Whether the side effects of a step follow its commit or precede it, and what depends on that. */
 public enum CommitOrder {
 
-    /** Code, commit, obligations: one write for each step. Only an instance of Inlay can recover the obligations. */
+    /** Code, commit, side effects: one write for each step. Only an instance of Inlay can recover the side effects. */
     COMMIT_FIRST {
         @Override
         boolean mustStoreEvents(Mailbox mailbox) {
@@ -16,7 +16,7 @@ public enum CommitOrder {
         }
 
         @Override
-        boolean precedesCommit(Obligation obligation, Commit commit) {
+        boolean precedesCommit(SideEffect sideEffect, Commit commit) {
             return false;
         }
 
@@ -32,7 +32,7 @@ public enum CommitOrder {
         }
     },
 
-    /** Inbox, code, obligations, commit: the order of daprd, which can therefore take over at any point. */
+    /** Inbox, code, side effects, commit: the order of daprd, which can therefore take over at any point. */
     DISPATCH_FIRST {
         @Override
         boolean mustStoreEvents(Mailbox mailbox) {
@@ -41,8 +41,8 @@ public enum CommitOrder {
 
         /** If only some overwritten events were stored, the repeated step would give its tasks other ids. */
         @Override
-        boolean precedesCommit(Obligation obligation, Commit commit) {
-            return obligation.needsRecovery() && commit.replaced().isEmpty();
+        boolean precedesCommit(SideEffect sideEffect, Commit commit) {
+            return sideEffect.needsRecovery() && commit.replaced().isEmpty();
         }
 
         /** The accepted events will be stored during the dispatch, when it is too late to repeat the step. */
@@ -60,7 +60,7 @@ public enum CommitOrder {
     /** Whether there are accepted events that the code may see only when they are in the inbox. */
     abstract boolean mustStoreEvents(Mailbox mailbox);
 
-    abstract boolean precedesCommit(Obligation obligation, Commit commit);
+    abstract boolean precedesCommit(SideEffect sideEffect, Commit commit);
 
     /** Whether a decided step must be taken again, with the events that have come since it began. */
     abstract boolean isOutdated(Step step, Instance instance, Mailbox mailbox);

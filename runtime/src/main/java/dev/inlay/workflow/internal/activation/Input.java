@@ -19,7 +19,7 @@ public sealed interface Input {
     /** The store, the scheduler or the engine has failed. A write may still be executed, even much later. */
     record Failed(Throwable refusal) implements Input {}
 
-    record ObligationEnded(Command.Fulfil command) implements Input {}
+    record SideEffectEnded(Command.Perform command) implements Input {}
 
     /** The inputs without data. */
     enum Signal implements Input {

@@ -26,7 +26,7 @@ final class Mailbox {
     /** Events that the next commit stores. */
     private final List<MailboxMessage> accepted = new ArrayList<>();
 
-    /** Wait for a commit or an obligation. */
+    /** Wait for a commit or a side effect. */
     private final List<MailboxMessage> held = new ArrayList<>();
 
     /** Wait for proof that no other activation has changed the workflow before they came. */

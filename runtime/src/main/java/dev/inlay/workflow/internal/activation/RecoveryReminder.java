@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.activation;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,14 +58,17 @@ public final class RecoveryReminder {
     }
 
     /**
-     * The same if only the retry of a stall is pending. Waiting as long as the stall has lasted is an exponential back-off that needs no counter.
+     * The same if only the retry of a step is pending that needs new code. Waiting as long as that has lasted is an exponential back-off that needs no counter.
      *
      * @param isIndexed whether an instance with new code can find the workflow, and wake it earlier
      */
     State backOffBefore(State next, boolean isIndexed) {
-        List<HistoryEvent> events = context.instance.history().events();
-        long age = context.now.getEpochSecond()
-                - events.get(events.size() - 1).getTimestamp().getSeconds();
+        Instance instance = context.instance;
+        List<HistoryEvent> events = instance.history().events();
+        HistoryEvent since = instance.isBlocked()
+                ? events.get(events.size() - 1)
+                : instance.inbox().get(0);
+        long age = context.now.getEpochSecond() - since.getTimestamp().getSeconds();
         if (age < DELAY.toSeconds()) {
             return renewBefore(next, false);
         }

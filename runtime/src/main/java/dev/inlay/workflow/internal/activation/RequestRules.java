@@ -7,13 +7,13 @@ import dev.inlay.workflow.internal.core.Admission;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.workflow.internal.core.Obligation;
-import dev.inlay.workflow.internal.core.Obligations;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Rerun;
 import dev.inlay.workflow.internal.core.Restart;
 import dev.inlay.workflow.internal.core.RetryPlan;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
+import dev.inlay.workflow.internal.core.SideEffectPlanner;
 import dev.inlay.workflow.internal.core.WorkflowException;
 import java.time.Duration;
 import java.util.List;
@@ -32,16 +32,16 @@ final class RequestRules {
     private final Admission admission;
     private final Mailbox mailbox;
     private final StepLifecycle steps;
-    private final PendingObligations obligations;
+    private final PendingSideEffects sideEffects;
 
     /** The rules are valid until the next commit. */
-    RequestRules(ActivationContext context, Mailbox mailbox, StepLifecycle steps, PendingObligations obligations) {
+    RequestRules(ActivationContext context, Mailbox mailbox, StepLifecycle steps, PendingSideEffects sideEffects) {
         this.context = context;
         this.instance = context.instance;
         this.admission = new Admission(instance, context.settings.rules().maxBytes());
         this.mailbox = mailbox;
         this.steps = steps;
-        this.obligations = obligations;
+        this.sideEffects = sideEffects;
     }
 
     /** @param flushes whether the held messages have waited long enough */
@@ -95,17 +95,17 @@ final class RequestRules {
         return State.READY;
     }
 
-    private State drop(@Nullable Obligation displaced) {
+    private State drop(@Nullable SideEffect displaced) {
         if (displaced == null) {
             return mailbox.replyVerified(null);
         }
-        return displaced.kind() == Obligation.Kind.CREATE_TIMER
+        return displaced.kind() == SideEffect.Kind.CREATE_TIMER
                 ? new State.Verifying(displaced, List.of())
                 : new State.Verifying(null, List.of(displaced));
     }
 
     private State beginRun(Supplier<Commit> first) {
-        if (steps.isActive() || !obligations.announceEnd()) {
+        if (steps.isActive() || !sideEffects.announceEnd()) {
             return mailbox.hold();
         }
         Commit commit = first.get();
@@ -123,11 +123,11 @@ final class RequestRules {
         }
         RetryPlan plan = new RetryPlan(instance);
         // With Dapr's names, the deletion of a timer would hit that of the retry.
-        if (steps.isActive() || !obligations.isEmpty()) {
+        if (steps.isActive() || !sideEffects.isEmpty()) {
             return mailbox.hold();
         }
         Commit commit = plan.commit(context.now);
-        return copy(commit, Obligations.all(new Instance(instance.id(), commit)));
+        return copy(commit, SideEffectPlanner.all(new Instance(instance.id(), commit)));
     }
 
     private State fork(BackendWorkflowState fork) {
@@ -138,10 +138,10 @@ final class RequestRules {
             return mailbox.hold();
         }
         Commit commit = Rerun.commit(fork, context.now);
-        return copy(commit, Obligations.of(instance, Rerun.run(instance.id(), commit), commit));
+        return copy(commit, SideEffectPlanner.of(instance, Rerun.run(instance.id(), commit), commit));
     }
 
-    private static State copy(Commit commit, List<Obligation> open) {
+    private static State copy(Commit commit, List<SideEffect> open) {
         return new State.Committing(new Command.Write(commit, true), 0, open);
     }
 
@@ -156,12 +156,12 @@ final class RequestRules {
             throw (instance.history().stall() == null ? Refusal.NOT_COMPLETED : Refusal.STALLED).exception();
         } else if (purge.isByRetention() && run.start().getInlayIsRetried() && !isRetentionOver()) {
             // The reminder is that of the failed run, and may have replaced the one of this end.
-            List<Obligation> later = obligations.ofHistory().stream()
-                    .filter(each -> each.kind() == Obligation.Kind.SCHEDULE_PURGE)
+            List<SideEffect> later = sideEffects.ofHistory().stream()
+                    .filter(each -> each.kind() == SideEffect.Kind.SCHEDULE_PURGE)
                     .toList();
             return new State.Verifying(null, later);
         }
-        boolean isEndUnknown = instance.hasEnded() && !purge.isWithParent() && !obligations.announceEnd();
+        boolean isEndUnknown = instance.hasEnded() && !purge.isWithParent() && !sideEffects.announceEnd();
         return isEndUnknown && !(purge.force() && flushes) ? mailbox.hold() : new State.Purging(purge.isByRetention());
     }
 

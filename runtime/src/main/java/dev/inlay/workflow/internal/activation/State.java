@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal.activation;
 
 import dev.inlay.workflow.internal.core.Commit;
-import dev.inlay.workflow.internal.core.Obligation;
+import dev.inlay.workflow.internal.core.SideEffect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,23 +21,23 @@ sealed interface State {
 
     /**
      * @param events how many of the accepted events the write stores
-     * @param obligations begin after the write
+     * @param sideEffects begin after the write
      */
-    record Committing(Command.Write write, int events, List<Obligation> obligations) implements State {
-        Committing(Commit commit, int events, List<Obligation> obligations) {
-            this(new Command.Write(commit, false), events, obligations);
+    record Committing(Command.Write write, int events, List<SideEffect> sideEffects) implements State {
+        Committing(Commit commit, int events, List<SideEffect> sideEffects) {
+            this(new Command.Write(commit, false), events, sideEffects);
         }
     }
 
-    /** Checks by a read that the state is current, before a reply or before it repeats the obligations. */
-    record Verifying(@Nullable Obligation lostTimer, List<Obligation> obligations) implements State {}
+    /** Checks by a read that the state is current, before a reply or before it repeats the side effects. */
+    record Verifying(@Nullable SideEffect lostTimer, List<SideEffect> sideEffects) implements State {}
 
     /**
-     * Fences whoever has created the reminder that has fired, and then takes over the obligations.
+     * Fences whoever has created the reminder that has fired, and then takes over the side effects.
      *
      * @param isRecovery whether that is the recovery reminder of another activation
      */
-    record TakingOver(boolean isRecovery, boolean repairsIndex, List<Obligation> obligations) implements State {}
+    record TakingOver(boolean isRecovery, boolean repairsIndex, List<SideEffect> sideEffects) implements State {}
 
     record Purging(boolean isByRetention) implements State {}
 

@@ -2,15 +2,15 @@ package dev.inlay.workflow.internal.activation;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Commit;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.workflow.internal.core.Obligation;
-import dev.inlay.workflow.internal.core.Obligations;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
+import dev.inlay.workflow.internal.core.SideEffectPlanner;
 import dev.inlay.workflow.internal.core.Step;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class StepLifecycle {
     private record Idle() implements Phase {}
 
     /** The code is stalled or cannot be run. It is tried again when a reminder fires, or a worker connects. */
-    private record Blocked() implements Phase {}
+    private record Blocked(boolean lacksCode) implements Phase {}
 
     private sealed interface Active extends Phase {
         Step step();
@@ -97,7 +97,7 @@ final class StepLifecycle {
         } else if (input instanceof Input.StepFailed failed) {
             context.emit(new Command.ReportStuck(failed.cause()));
             cause = phase instanceof CountingCrash ? Cause.INTERRUPTED : Cause.NEW_EVENTS;
-            phase = new Blocked();
+            phase = new Blocked(failed.cause().reason() == StuckReason.UNKNOWN_NAME);
         }
     }
 
@@ -137,18 +137,18 @@ final class StepLifecycle {
             return phase;
         }
         Step step = new Step(context.instance, events, context.settings.rules(), context.now, cause == Cause.OUTDATED);
-        Episode episode = step.episode();
-        if (cause == Cause.INTERRUPTED && episode != null) {
-            context.emit(new Command.CountCrash(step, episode));
+        WorkflowTask workflowTask = step.workflowTask();
+        if (cause == Cause.INTERRUPTED && workflowTask != null) {
+            context.emit(new Command.CountCrash(step, workflowTask));
             return new CountingCrash(step);
         }
         return run(step);
     }
 
     private Phase run(Step step) {
-        Episode episode = step.episode();
-        if (episode != null) {
-            context.emit(new Command.RunCode(step, episode));
+        WorkflowTask workflowTask = step.workflowTask();
+        if (workflowTask != null) {
+            context.emit(new Command.RunCode(step, workflowTask));
             return new Running(step, context.now);
         }
         context.emit(new Command.MeasureStep(step));
@@ -161,11 +161,11 @@ final class StepLifecycle {
 
     private State commit(Step step, Commit commit, boolean flushes) {
         Run run = step.run();
-        List<Obligation> before = new ArrayList<>();
-        List<Obligation> after = new ArrayList<>();
+        List<SideEffect> before = new ArrayList<>();
+        List<SideEffect> after = new ArrayList<>();
         if (run != null) {
             context.settings
-                    .needed(Obligations.of(context.instance, run, commit))
+                    .needed(SideEffectPlanner.of(context.instance, run, commit))
                     .forEach(each -> (order.precedesCommit(each, commit) ? before : after).add(each));
         }
         if (phase instanceof Decided && !before.isEmpty()) {
@@ -175,13 +175,18 @@ final class StepLifecycle {
             return advance(false);
         }
         cause = Cause.NEW_EVENTS;
-        phase = step.isStalled() ? new Blocked() : new Idle();
+        phase = step.isStalled() ? new Blocked(false) : new Idle();
         return step.isStalled() && commit.appended().isEmpty()
                 ? advance(flushes)
                 : new State.Committing(
                         commit,
                         Math.max(0, step.taken() - context.instance.inbox().size()),
                         after);
+    }
+
+    /** Whether the last attempt has found no code with the workflow's name, which only a deployment can cure. */
+    boolean lacksCode() {
+        return phase instanceof Blocked blocked && blocked.lacksCode() && isInboxDue();
     }
 
     void unblock() {
@@ -230,7 +235,7 @@ final class StepLifecycle {
     boolean holdsRaisedEvents() {
         if (cause == Cause.OUTDATED || order.dispatchesOnlyCommittedTasks()) {
             return cause == Cause.OUTDATED;
-        } else if (phase instanceof Active active && active.step().episode() == null) {
+        } else if (phase instanceof Active active && active.step().workflowTask() == null) {
             return active.step().endsByEmbeddedCode();
         }
         // The step of an earlier activation may have told the parent of its end, which a further signal could change.
@@ -255,9 +260,9 @@ final class StepLifecycle {
         return !events.isEmpty() && (start == null || hasReached(start) || Step.terminates(events));
     }
 
-    /** The obligation that storing these events creates, if they have a start in the future. */
-    List<Obligation> startTimer(List<HistoryEvent> events, long generation) {
-        return Obligations.toStart(context.instance, events, generation).stream()
+    /** The side effect that storing these events creates, if they have a start in the future. */
+    List<SideEffect> startTimer(List<HistoryEvent> events, long generation) {
+        return SideEffectPlanner.toStart(context.instance, events, generation).stream()
                 .filter(timer -> !hasReached(Events.instant(timer.run().start().getScheduledStartTimestamp())))
                 .toList();
     }

@@ -91,7 +91,7 @@ public final class Admission {
      * The open timer or activity whose reminder may have been replaced by the one that has led to a dropped result. With Dapr's names,
      * all attempts of a step use one name for a task, and so do all generations for a timer. A late write can therefore take its place.
      */
-    public @Nullable Obligation displacedBy(Arrival dropped) {
+    public @Nullable SideEffect displacedBy(Arrival dropped) {
         HistoryEvent result = dropped.event();
         Integer id = Events.resolvedTask(result);
         HistoryEvent task =
@@ -100,11 +100,11 @@ public final class Admission {
         if (task == null || run == null || instance.hasEnded()) {
             return null;
         } else if (task.hasTimerCreated() && result.hasTimerFired()) {
-            return new Obligation(Obligation.Kind.CREATE_TIMER, run, task);
+            return new SideEffect(SideEffect.Kind.CREATE_TIMER, run, task);
         }
         boolean isOfActivity = task.hasTaskScheduled() && (result.hasTaskCompleted() || result.hasTaskFailed());
         return isOfActivity && dropped.generation() == instance.generation()
-                ? new Obligation(Obligation.Kind.RUN_ACTIVITY, run, task)
+                ? new SideEffect(SideEffect.Kind.RUN_ACTIVITY, run, task)
                 : null;
     }
 
@@ -224,7 +224,7 @@ public final class Admission {
     }
 
     /**
-     * With Dapr's reminders, a step fulfils its obligations before its commit, while its events are in the inbox. That includes the step
+     * With Dapr's reminders, a step performs its side effects before its commit, while its events are in the inbox. That includes the step
      * that ends a stall.
      */
     private boolean isMidStep() {

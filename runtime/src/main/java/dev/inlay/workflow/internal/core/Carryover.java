@@ -16,14 +16,14 @@ final class Carryover {
      * Dapr's SDK for Java returns the events in the order of a hash set, so their order is taken from the history. Other workers return
      * copies with new timestamps, which cannot be found there. The worker's order is then the only one that is known.
      */
-    static List<HistoryEvent> inOrderOfArrival(List<HistoryEvent> returned, Episode episode) {
+    static List<HistoryEvent> inOrderOfArrival(List<HistoryEvent> returned, WorkflowTask workflowTask) {
         List<HistoryEvent> raised =
                 returned.stream().filter(HistoryEvent::hasEventRaised).toList();
         if (raised.size() < 2) {
             return raised;
         }
         Map<Long, Integer> positions = new HashMap<>();
-        Stream.concat(episode.past().stream(), episode.added().stream())
+        Stream.concat(workflowTask.past().stream(), workflowTask.added().stream())
                 .filter(HistoryEvent::hasEventRaised)
                 .forEachOrdered(event -> positions.putIfAbsent(RaisedEvents.fingerprint(event), positions.size()));
         Map<Integer, HistoryEvent> ordered = new TreeMap<>();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One write of a queue: a semaphore whose waiters are admitted by priority and then in their order, within a limit of concurrency and a rate.
  *
  * <p>A reservation keeps a place for a workflow that is being started. It decides only the order: the workflow must still {@link #enter}, so losing
- * a reservation breaks no limit. Not thread-safe.
+ * a reservation breaks no limit. A resumed retry runs before it enters, so only its own sender can cancel its reservation. Not thread-safe.
  */
 public final class QueueChange {
 
@@ -61,6 +61,8 @@ public final class QueueChange {
     /** In the place of the number of a waiter. */
     private static final long HAS_PERMIT = -1;
 
+    private static final long SEVERAL_SENDERS = -1;
+
     private final QueueState.Builder state;
     private final Set<Ticket> holders;
     private final QueueWaiters waiters;
@@ -95,8 +97,10 @@ public final class QueueChange {
         Ticket ticket = request.getTicket();
         if (holds(ticket) || reservations.containsKey(ticket.getId())) {
             // Its sender is still there, and a resumed retry relies on the place.
-            reservations.computeIfPresent(
-                    ticket.getId(), (id, known) -> known.toBuilder().clearAge().build());
+            reservations.computeIfPresent(ticket.getId(), (id, known) -> known.toBuilder()
+                    .clearAge()
+                    .setSender(known.getSender() == request.getSender() ? known.getSender() : SEVERAL_SENDERS)
+                    .build());
             return true;
         } else if (reservations.size() >= MAX_RESERVATIONS) {
             // Unused reservations expire only by checks.
@@ -110,13 +114,21 @@ public final class QueueChange {
                 QueueReservation.newBuilder()
                         .setTicket(ticket)
                         .setWaiter(waiter)
+                        .setSender(request.getSender())
                         .build());
         resetBackoff();
         return true;
     }
 
     /** Has no effect after the workflow has entered. A placeholder among the waiters is skipped when its turn comes. */
-    public void cancelReservation(Ticket ticket) {
+    public void cancelReservation(Ticket ticket, long sender) {
+        QueueReservation reserved = reservations.get(ticket.getId());
+        if (reserved != null && reserved.getSender() == sender) {
+            discardReservation(ticket);
+        }
+    }
+
+    private void discardReservation(Ticket ticket) {
         if (removeReservation(ticket)) {
             refundRate();
         }
@@ -163,7 +175,7 @@ public final class QueueChange {
 
     /** The limits count as in {@link #enter}, so that new ones reach a backlog. */
     public void leave(QueueRequest request) {
-        cancelReservation(request.getTicket());
+        discardReservation(request.getTicket());
         if (holders.remove(request.getTicket()) && request.getIsUnused()) {
             refundRate();
         }

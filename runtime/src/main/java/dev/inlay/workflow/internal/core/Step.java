@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a workflow from the events that wait to its next commit. The code of the workflow runs for each {@link #episode}: once, or again
+ * Takes a workflow from the events that wait to its next commit. The code of the workflow runs for each {@link #workflowTask}: once, or again
  * if it continues as new. A termination needs no code, so it works for any workflow. Changes nothing of the instance. Not thread-safe.
  */
 public final class Step {
@@ -67,7 +67,7 @@ public final class Step {
     private @Nullable StringValue customStatus;
     private @Nullable RecentEvents recentEvents;
     private @Nullable Run run;
-    private @Nullable Episode episode;
+    private @Nullable WorkflowTask workflowTask;
     private List<HistoryEvent> appended = List.of();
     private Map<Integer, HistoryEvent> replaced = Map.of();
 
@@ -204,7 +204,7 @@ public final class Step {
 
     private void begin(Run current, List<HistoryEvent> events, int unacknowledged, Instant now) {
         if (fits(new Payload("", past.bytes() + Events.size(events)), maxHistoryBytes(events), now)) {
-            episode = new Episode(current, past.events(), opened(events, now), unacknowledged);
+            workflowTask = new WorkflowTask(current, past.events(), opened(events, now), unacknowledged);
         }
     }
 
@@ -227,14 +227,14 @@ public final class Step {
     }
 
     /** What the code must run on next; null if the commit is known. */
-    public @Nullable Episode episode() {
-        return episode;
+    public @Nullable WorkflowTask workflowTask() {
+        return workflowTask;
     }
 
-    /** The code has run on the episode. */
+    /** The code has run on the workflow task. */
     public void reply(WorkflowResponse response, Instant now) {
-        Episode replied = Objects.requireNonNull(episode);
-        episode = null;
+        WorkflowTask replied = Objects.requireNonNull(workflowTask);
+        workflowTask = null;
         List<String> patches = response.getVersion().getPatchesList();
         if (response.getActionsList().stream().anyMatch(WorkflowAction::hasWorkflowVersionNotAvailable)) {
             mismatch(
@@ -288,7 +288,7 @@ public final class Step {
     }
 
     /** A call that has come too late for the code is not taken, so that its sender learns that the workflow has ended. */
-    private List<HistoryEvent> withoutUnseenCalls(Episode last, int unseen) {
+    private List<HistoryEvent> withoutUnseenCalls(WorkflowTask last, int unseen) {
         List<HistoryEvent> added = last.added();
         for (int i = added.size() - Math.min(unseen, last.unacknowledged()); i < added.size(); i++) {
             if (added.get(i).getEventRaised().hasInlayCall()) {
@@ -369,7 +369,7 @@ public final class Step {
                 : opening;
     }
 
-    private void continueAsNew(Episode ended, CompleteWorkflowAction action, StepNotes notes, Instant now) {
+    private void continueAsNew(WorkflowTask ended, CompleteWorkflowAction action, StepNotes notes, Instant now) {
         HistoryEvent start = Actions.continuation(action, notes, ended.run(), rules.appId(), now);
         List<HistoryEvent> events = new ArrayList<>(List.of(start));
         events.addAll(Carryover.inOrderOfArrival(action.getCarryoverEventsList(), ended));
@@ -404,7 +404,7 @@ public final class Step {
                 .setReason(reason)
                 .setDescription(description)
                 .build();
-        episode = null;
+        workflowTask = null;
         taken = List.of();
         generation = instance.generation();
         customStatus = instance.customStatus();

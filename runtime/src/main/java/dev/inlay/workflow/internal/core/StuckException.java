@@ -13,7 +13,7 @@ public class StuckException extends RuntimeException {
         this(reason, message, null);
     }
 
-    StuckException(StuckReason reason, String message, @Nullable Throwable cause) {
+    public StuckException(StuckReason reason, String message, @Nullable Throwable cause) {
         super(message, cause, false, false);
         this.reason = reason;
     }

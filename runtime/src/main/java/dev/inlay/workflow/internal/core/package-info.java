@@ -1,4 +1,4 @@
-/** The rules of workflows: history and new events in, one commit and its obligations out. No clock, thread or socket. */
+/** The rules of workflows: history and new events in, one commit and its side effects out. No clock, thread or socket. */
 @NullMarked
 package dev.inlay.workflow.internal.core;
 

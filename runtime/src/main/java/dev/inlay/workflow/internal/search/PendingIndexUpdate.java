@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
- * The obligation of one activation to write the row of its workflow, which it retries with a back-off. Unlike other obligations, a later
+ * The side effect of one activation to write the row of its workflow, which it retries with a back-off. Unlike other side effects, a later
  * one replaces an earlier one, and it outlasts a purge. Only for tasks of the activation.
  */
 public final class PendingIndexUpdate {

@@ -1,6 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class Abort {
 
     Signal mismatch(String description) {
         return raise(
-                new StallException(
+                new StuckException(
                         StuckReason.MISMATCH,
                         description
                                 + " (cure: roll the code back, or guard the change with WorkflowContext.patched or a new version)"));
@@ -62,7 +62,7 @@ final class Abort {
 
     /** @param what the code does, and the cure */
     Signal misuse(String what) {
-        return raise(new StallException(StuckReason.CODE_ERROR, "its code " + what));
+        return raise(new StuckException(StuckReason.CODE_ERROR, "its code " + what));
     }
 
     void check() {

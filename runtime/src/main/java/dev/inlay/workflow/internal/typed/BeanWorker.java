@@ -6,7 +6,7 @@ import dev.inlay.workflow.internal.Activity;
 import dev.inlay.workflow.internal.CrashCount;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.core.Episode;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import reactor.core.publisher.Mono;
 
 /** The worker for the workflow classes and activity beans of an application. */
@@ -25,8 +25,8 @@ record BeanWorker(
     }
 
     @Override
-    public Mono<WorkflowResponse> run(Episode episode) {
-        return executions.run(episode);
+    public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
+        return executions.run(workflowTask);
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ public final class BeanWorkflows {
         try {
             Replay.ask(catalog, history.run(), history.events(), code -> "");
             return null;
-        } catch (StallException stall) {
+        } catch (StuckException stall) {
             return stall.getMessage();
         }
     }

@@ -6,7 +6,7 @@ import dev.inlay.workflow.WorkflowCallException;
 import dev.inlay.workflow.WorkflowCallException.Reason;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.core.Refusal;
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import java.util.Objects;
 
 /** Turns the refusals of the engine, which have Dapr's texts, into plain sentences. */
@@ -22,7 +22,7 @@ final class CallFailures {
             return (RuntimeException) cause;
         }
         String workflow = "the workflow '" + id + "' ";
-        if (cause instanceof StallException) {
+        if (cause instanceof StuckException) {
             return new WorkflowCallException(
                     Reason.STALLED, workflow + "cannot be replayed: " + cause.getMessage(), cause);
         }

@@ -1,6 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import java.util.stream.Stream;
 
@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 record CodeError(Throwable cause, WorkflowClass type) {
 
     /** Its description names the line of the workflow's class, and it carries the stack trace for the log. */
-    StallException toStall() {
+    StuckException toStall() {
         String place = Stream.of(cause.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(type.type().getName()))
                 .findFirst()
                 .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
-        return new StallException(
+        return new StuckException(
                 StuckReason.CODE_ERROR,
                 "its code has thrown " + cause.getClass().getSimpleName() + place + ": " + Failures.messageOf(cause)
                         + " (cure: deploy a fix; to fail a workflow, throw a WorkflowFailure)",

@@ -33,7 +33,7 @@ import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Restart;
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.WithStart;
 import dev.inlay.workflow.internal.search.Rows;
 import dev.inlay.workflow.internal.search.WorkflowQuery;
@@ -289,7 +289,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                     run,
                     instance.history().events(),
                     code -> code.query(call.handler().signature().method(), call.input()));
-        } catch (StallException stall) {
+        } catch (StuckException stall) {
             throw CallFailures.of(run.instanceId(), stall);
         }
     }
@@ -300,8 +300,8 @@ final class DefaultWorkflowClient implements WorkflowClient {
                 .read(id, workflows.status(id))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .filter(Workflows::hasEnded)
-                .switchIfEmpty(Mono.defer(() -> Handoff.lettingTimePass(
-                        time.scheduler(), workflows.awaitUnlessPurged(id, Workflows::hasEnded))))
+                .switchIfEmpty(
+                        Mono.defer(() -> Handoff.lettingTimePass(time.scheduler(), workflows.awaitEndAfterRead(id))))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .mapNotNull(end -> resultOf(end, type)));
         return AdmittedCall.awaitingWorkflow(result);

@@ -3,9 +3,9 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
-import dev.inlay.workflow.internal.core.Episode;
 import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,8 +70,8 @@ final class Execution implements Interpreter.Engine {
 
     /** Whether the last step of this execution is the last one of the history. The engine keeps the objects of the events that it commits. */
     @SuppressWarnings("ReferenceEquality")
-    boolean continues(Episode episode) {
-        List<HistoryEvent> past = episode.past();
+    boolean continues(WorkflowTask workflowTask) {
+        List<HistoryEvent> past = workflowTask.past();
         if (replacement > 0) {
             return !isStopped()
                     && !past.isEmpty()
@@ -85,15 +85,15 @@ final class Execution implements Interpreter.Engine {
                 && past.subList(end, past.size()).stream().noneMatch(HistoryEvent::hasWorkflowStarted);
     }
 
-    /** Reads the episode at once, and runs the code when the result is subscribed to. */
-    Mono<WorkflowResponse> step(Episode episode) {
+    /** Reads the workflow task at once, and runs the code when the result is subscribed to. */
+    Mono<WorkflowResponse> step(WorkflowTask workflowTask) {
         int from = replacement > 0 ? 0 : knownEvents;
-        NewEvents added = new NewEvents(episode.added(), episode.unacknowledged(), new Corrections());
-        firstEvent = episode.past().isEmpty() ? null : episode.past().get(0);
-        List<HistoryEvent> stored =
-                List.copyOf(episode.past().subList(from, episode.past().size()));
-        knownEvents = episode.past().size();
-        lastAdded = episode.added();
+        NewEvents added = new NewEvents(workflowTask.added(), workflowTask.unacknowledged(), new Corrections());
+        firstEvent = workflowTask.past().isEmpty() ? null : workflowTask.past().get(0);
+        List<HistoryEvent> stored = List.copyOf(
+                workflowTask.past().subList(from, workflowTask.past().size()));
+        knownEvents = workflowTask.past().size();
+        lastAdded = workflowTask.added();
         boolean isFirst = !isStarted;
         isStarted = true;
         return Mono.create(reply -> {
@@ -123,7 +123,7 @@ final class Execution implements Interpreter.Engine {
             WorkflowResponse last = interpret();
             leaveCode().ifPresent(reply -> reply.success(last));
         } catch (RuntimeException | Error e) {
-            if (e instanceof StallException && e.getCause() != null && isFirstStall()) {
+            if (e instanceof StuckException && e.getCause() != null && isFirstStall()) {
                 LoggerFactory.getLogger("dapr.runtime.wfengine")
                         .error("The code of the workflow '{}' has thrown an exception", run.instanceId(), e.getCause());
             }

@@ -5,9 +5,9 @@ import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.InterruptibleCall;
-import dev.inlay.workflow.internal.core.Episode;
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
+import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -68,32 +68,33 @@ final class Executions {
         return new Limiter(name, MAX_RUNNING, QueueLimit.STANDARD, time.detachedScheduler());
     }
 
-    Mono<WorkflowResponse> run(Episode episode) {
+    Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
         Mono<WorkflowResponse> step = Mono.defer(() -> {
-            Execution execution = take(episode);
+            Execution execution = take(workflowTask);
             return steps.computeIfAbsent(
-                            episode.run().name(), name -> limiter("the steps of the workflow '" + name + "'"))
-                    .run(0, execution.step(episode))
+                            workflowTask.run().name(), name -> limiter("the steps of the workflow '" + name + "'"))
+                    .run(0, execution.step(workflowTask))
                     .map(this::checkSize)
                     .doOnCancel(execution::stop)
                     .doOnError(error -> execution.stop());
         });
-        return time.track(() -> "the code of the workflow '" + episode.run().instanceId() + "'", step);
+        return time.track(
+                () -> "the code of the workflow '" + workflowTask.run().instanceId() + "'", step);
     }
 
-    private Execution take(Episode episode) {
-        Execution parked = remove(episode.run().instanceId());
-        if (parked != null && parked.continues(episode)) {
+    private Execution take(WorkflowTask workflowTask) {
+        Execution parked = remove(workflowTask.run().instanceId());
+        if (parked != null && parked.continues(workflowTask)) {
             return parked;
         } else if (parked != null) {
             parked.stop();
         }
-        return new Execution(catalog, episode.run(), this::park);
+        return new Execution(catalog, workflowTask.run(), this::park);
     }
 
     private WorkflowResponse checkSize(WorkflowResponse step) {
         if (step.getSerializedSize() > maxBytes) {
-            throw new StallException(
+            throw new StuckException(
                     StuckReason.PAYLOAD_SIZE,
                     "the result of its code, or the inputs of the tasks of one step, exceed the max body size of "
                             + maxBytes

@@ -12,7 +12,7 @@ import dev.inlay.workflow.WorkflowCancellation;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
-import dev.inlay.workflow.internal.core.StallException;
+import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -59,12 +59,12 @@ final class Interpreter implements AutoCloseable {
 
     private @Nullable Object workflow;
 
-    /** @throws StallException if there is no class with the version of the history */
+    /** @throws StuckException if there is no class with the version of the history */
     Interpreter(Catalog catalog, Run run, List<HistoryEvent> history, NewEvents added, Engine engine) {
         Recording recording = new Recording(history);
         WorkflowClass found = catalog.find(run.name(), recording.version);
         if (found == null) {
-            throw new StallException(
+            throw new StuckException(
                     StuckReason.MISMATCH,
                     "there is no @Workflow class for '" + run.name() + "'"
                             + (recording.version.isEmpty() ? "" : " with the version " + recording.version)
@@ -116,7 +116,7 @@ final class Interpreter implements AutoCloseable {
     }
 
     /**
-     * Returns the last step. Throws a {@link StallException}, a {@link Messages.Rejection}, a {@link Branches.Restart}, or what the engine has thrown.
+     * Returns the last step. Throws a {@link StuckException}, a {@link Messages.Rejection}, a {@link Branches.Restart}, or what the engine has thrown.
      */
     WorkflowResponse run() {
         Flow.bind(flow);
@@ -210,7 +210,7 @@ final class Interpreter implements AutoCloseable {
         try {
             return type.run().readArguments(input, codec);
         } catch (CodecException e) {
-            throw abort.raise(new StallException(
+            throw abort.raise(new StuckException(
                     StuckReason.MISMATCH,
                     "its input does not fit the parameters of the @Run method: " + e.getMessage()
                             + " (cure: deploy code that can read it, or terminate the workflow)"));

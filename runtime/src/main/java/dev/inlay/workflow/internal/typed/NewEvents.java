@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The events of a step that is not stored yet.
  *
- * @param unacknowledged see {@link dev.inlay.workflow.internal.core.Episode}
+ * @param unacknowledged see {@link dev.inlay.workflow.internal.core.WorkflowTask}
  */
 record NewEvents(List<HistoryEvent> events, int unacknowledged, Corrections corrections) {
 

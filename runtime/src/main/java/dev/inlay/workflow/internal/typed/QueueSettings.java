@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record QueueSettings(int concurrency, int perKey, Duration interval) {
 
-    private static final Pattern PRIORITY = Pattern.compile("\\d{1,2}|100");
+    private static final Pattern PRIORITY = Pattern.compile("\\d{1,9}");
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,5})/(\\d*)([smh])");
 
     /**
@@ -49,7 +49,9 @@ public record QueueSettings(int concurrency, int perKey, Duration interval) {
                 concurrency > 0 || !interval.isZero()
                         ? new QueueRoute.Gate(idOf(queue), concurrency, interval.toNanos() / 1_000)
                         : null,
-                PRIORITY.matcher(priority).matches() ? Integer.parseInt(priority) : 0);
+                PRIORITY.matcher(priority).matches()
+                        ? Math.min(Integer.parseInt(priority), QueueRoute.MAX_PRIORITY)
+                        : 0);
     }
 
     /** Names and keys can have characters that the id of an actor cannot. */

@@ -30,7 +30,7 @@ final class Replay implements Interpreter.Engine {
 
     /**
      * @param question is asked where the code waits or has ended, before any of its {@code finally} blocks could change a field
-     * @throws StallException if the code does not fit the history
+     * @throws StuckException if the code does not fit the history
      */
     static String ask(Catalog catalog, Run run, List<HistoryEvent> history, Function<Interpreter, String> question) {
         Replay replay = new Replay(catalog, run, history, question);

@@ -75,7 +75,7 @@ class ActivationTests {
 
     private void commitFirstStep() {
         beginFirstWrite();
-        expect(Signal.STORE_SUCCEEDED, "Fulfil", "Reply");
+        expect(Signal.STORE_SUCCEEDED, "Perform", "Reply");
     }
 
     @Test
@@ -103,8 +103,8 @@ class ActivationTests {
         expect(reminderFires(), "Load");
         expect(new Input.Loaded(stored, false), "CreateReminder");
         expect(Signal.REMINDER_CREATED, "Fence");
-        expect(Signal.STORE_SUCCEEDED, "Fulfil", "Reply");
-        assertThat(last(Command.Fulfil.class).isRecovered()).isTrue();
+        expect(Signal.STORE_SUCCEEDED, "Perform", "Reply");
+        assertThat(last(Command.Perform.class).isRecovered()).isTrue();
     }
 
     @Test

@@ -53,7 +53,7 @@ class CarryoverTests {
                                         .addAllCarryoverEvents(carryover)))
                         .build(),
                 NOW);
-        return step.episode().added().stream()
+        return step.workflowTask().added().stream()
                 .filter(HistoryEvent::hasEventRaised)
                 .toList();
     }

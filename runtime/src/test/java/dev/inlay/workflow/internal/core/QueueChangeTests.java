@@ -115,7 +115,7 @@ class QueueChangeTests {
         }
         change(queue -> queue.enter(request("last", 0)));
 
-        change(queue -> state.getReservationsList().forEach(each -> queue.cancelReservation(each.getTicket())));
+        change(queue -> state.getReservationsList().forEach(each -> queue.cancelReservation(each.getTicket(), 0)));
         IntStream.range(0, 5).forEach(write -> change(queue -> {}));
 
         assertThat(told).containsExactly("last");
@@ -164,5 +164,18 @@ class QueueChangeTests {
 
         assertThat(queue.reserve(request("refused", 0))).isFalse();
         assertThat(queue.needsCheck()).isTrue();
+    }
+
+    @Test
+    void aRetryThatGivesUpLeavesThePermitToAConcurrentRetryOfTheSameWorkflow() {
+        QueueRequest retry = request("failed", QueueChange.RETRY_PRIORITY);
+        change(queue -> queue.reserve(retry.toBuilder().setSender(1).build()));
+        change(queue -> queue.reserve(retry.toBuilder().setSender(2).build()));
+        change(queue -> queue.enter(request("next", 0)));
+        change(queue -> queue.cancelReservation(retry.getTicket(), 1));
+        change(queue -> queue.enter(retry));
+
+        assertThat(state.getHoldersList()).containsExactly(retry.getTicket());
+        assertThat(told).isEmpty();
     }
 }

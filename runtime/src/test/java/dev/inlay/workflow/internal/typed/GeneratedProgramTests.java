@@ -145,8 +145,8 @@ class GeneratedProgramTests {
         private void step(List<HistoryEvent> events, int time) {
             Instant now = Instant.ofEpochSecond(time);
             Step step = new Step(instance, events, RULES, now);
-            if (step.episode() != null) {
-                step.reply(executions.run(step.episode()).block(Duration.ofMinutes(1)), now);
+            if (step.workflowTask() != null) {
+                step.reply(executions.run(step.workflowTask()).block(Duration.ofMinutes(1)), now);
             }
             Commit commit = step.commit();
             instance.apply(commit);

@@ -61,6 +61,7 @@ public final class JdbcWorkflowBenchmark {
                         "--spring.datasource.url=" + url,
                         "--spring.datasource.username=" + Postgres.USER,
                         "--inlay.defaults=2",
+                        "--inlay.workflows.compact-history=true",
                         "--inlay.cluster.store=postgresql",
                         "--inlay.workflows.queues." + MvcApplication.QUEUE + ".concurrency="
                                 + Workload.QUEUE_CONCURRENCY));

@@ -142,6 +142,7 @@ class TransferChaosTests {
                 "--spring.datasource.url=" + postgres.jdbcUrl("postgres"),
                 "--inlay.isolated=false",
                 "--inlay.cluster.store=postgresql",
+                "--inlay.workflows.compact-history=true",
                 "--inlay.cluster.init-timeout=3m",
                 "--inlay.host-address=127.0.0.1");
         Instance instance =

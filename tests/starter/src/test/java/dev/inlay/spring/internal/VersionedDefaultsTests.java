@@ -78,6 +78,15 @@ class VersionedDefaultsTests {
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("0s for no wait"));
     }
 
+    @Test
+    void a_compact_history_is_refused_where_daprd_may_take_over() {
+        runner.withPropertyValues("inlay.workflows.compact-history=true", "inlay.workflows.dapr-reminders=true")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("daprd cannot read a compact history"));
+    }
+
     private static InlayProperties bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("inlay", InlayProperties.class);
     }

@@ -11,13 +11,13 @@ import dev.inlay.protocol.internal.workflow.ParentInstanceInfo;
 import dev.inlay.protocol.internal.workflow.TaskRouter;
 
 /**
- * Something that a workflow owes by its history. It is done at least once; its receiver recognizes a repetition.
+ * Work outside a workflow that follows from its history. It is performed at least once; its receiver recognizes a repetition.
  *
  * @param event the one that it follows from
  */
-public record Obligation(Kind kind, Run run, HistoryEvent event) {
+public record SideEffect(Kind kind, Run run, HistoryEvent event) {
 
-    /** What is owed. */
+    /** What must be done. */
     public enum Kind {
         RUN_ACTIVITY,
         CREATE_TIMER,
@@ -33,7 +33,7 @@ public record Obligation(Kind kind, Run run, HistoryEvent event) {
         LEAVE_QUEUE
     }
 
-    /** Obligations with the same subject are fulfilled one after the other. */
+    /** Side effects with the same subject are performed one after the other. */
     public record Subject(String executionId, long generation, int id) {}
 
     public Subject subject() {

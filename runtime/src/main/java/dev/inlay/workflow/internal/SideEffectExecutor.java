@@ -9,17 +9,17 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Events;
-import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import reactor.core.publisher.Mono;
 
-/** Fulfils obligations, with one attempt each. Thread-safe. */
-final class ObligationExecutor {
+/** Performs side effects, with one attempt each. Thread-safe. */
+final class SideEffectExecutor {
 
     private final AppIdentity self;
     private final WorkflowSettings settings;
@@ -31,7 +31,7 @@ final class ObligationExecutor {
     private final Workers workers;
     private final TimeSource time;
 
-    ObligationExecutor(
+    SideEffectExecutor(
             AppIdentity self,
             WorkflowSettings settings,
             Reminders reminders,
@@ -71,25 +71,25 @@ final class ObligationExecutor {
     }
 
     /**
-     * Completes when the obligation is fulfilled.
+     * Completes when the side effect is performed.
      *
      * @param limit is applied to calls, but not to an activity that runs here
      * @return the result of a task that cannot begin
      */
-    Mono<HistoryEvent> fulfil(Obligation obligation, UnaryOperator<Mono<Void>> limit) {
-        Run run = obligation.run();
-        HistoryEvent event = obligation.event();
-        if (obligation.kind() == Obligation.Kind.RUN_ACTIVITY && runsHere(obligation)) {
+    Mono<HistoryEvent> perform(SideEffect sideEffect, UnaryOperator<Mono<Void>> limit) {
+        Run run = sideEffect.run();
+        HistoryEvent event = sideEffect.event();
+        if (sideEffect.kind() == SideEffect.Kind.RUN_ACTIVITY && runsHere(sideEffect)) {
             return activities.run(Activity.of(run, event)).delivered().then(Mono.empty());
         }
         // On another thread, so that a chain of workflows that call each other does not grow the stack.
-        return limit.apply(Handoff.leaveThread(time.detachedScheduler()).then(Mono.defer(() -> call(obligation))))
+        return limit.apply(Handoff.leaveThread(time.detachedScheduler()).then(Mono.defer(() -> call(sideEffect))))
                 .then(Mono.<HistoryEvent>empty())
                 .onErrorResume(
-                        error -> obligation.beginsTask() && WorkflowAccess.isDenial(error),
+                        error -> sideEffect.beginsTask() && WorkflowAccess.isDenial(error),
                         denied -> Mono.just(Events.refused(event, WorkflowAccess.FAILURE, time.now())))
                 .onErrorResume(
-                        error -> obligation.kind() == Obligation.Kind.START_CHILD && !Messenger.isTransient(error),
+                        error -> sideEffect.kind() == SideEffect.Kind.START_CHILD && !Messenger.isTransient(error),
                         error -> Mono.just(Events.refused(
                                 event, Events.failure(Events.CHILD_NOT_STARTED, ErrorMessages.of(error)), time.now())));
     }
@@ -98,42 +98,42 @@ final class ObligationExecutor {
         return activities.hasBacklog();
     }
 
-    private boolean runsHere(Obligation activity) {
+    private boolean runsHere(SideEffect activity) {
         return settings.commitOrder().dispatchesOnlyCommittedTasks()
                 && messenger.isOwn(activity.appId())
                 && (activities.hasFreeSlot() || !reminders.areShared() || waitsForAdmission(activity));
     }
 
     /** A reminder would poll while its activity waits. Workflows are spread over the instances already, so only a large fan-out gains by it. */
-    private boolean waitsForAdmission(Obligation activity) {
+    private boolean waitsForAdmission(SideEffect activity) {
         return workers.embedsActivity(activity.event().getTaskScheduled().getName())
                 && !activities.isFilledBy(activity.run().instanceId());
     }
 
-    private Mono<Void> call(Obligation obligation) {
-        Run run = obligation.run();
-        HistoryEvent event = obligation.event();
-        String appId = obligation.appId();
-        return switch (obligation.kind()) {
+    private Mono<Void> call(SideEffect sideEffect) {
+        Run run = sideEffect.run();
+        HistoryEvent event = sideEffect.event();
+        String appId = sideEffect.appId();
+        return switch (sideEffect.kind()) {
             case RUN_ACTIVITY ->
                 messenger.isOwn(appId) ? reminders.createActivity(run, event) : messenger.execute(run, event);
             case CREATE_TIMER -> reminders.createTimer(run, event);
             case DELETE_TIMER -> reminders.deleteTimer(run, event).onErrorComplete();
             case CREATE_START_TIMER -> reminders.createStartTimer(run);
-            case START_CHILD -> messenger.start(appId, obligation.startOfChild(self.namespaceOrDefault()));
-            case TERMINATE_CHILD -> terminate(obligation);
+            case START_CHILD -> messenger.start(appId, sideEffect.startOfChild(self.namespaceOrDefault()));
+            case TERMINATE_CHILD -> terminate(sideEffect);
             case TELL_PARENT ->
                 messenger.deliverIfExists(
                         appId,
                         run.start().getParentInstance().getWorkflowInstance().getInstanceId(),
-                        obligation.resultForParent(self.appId()));
+                        sideEffect.resultForParent(self.appId()));
             case LEAVE_QUEUE -> queues.leaveAll(run);
             case SCHEDULE_PURGE ->
                 reminders.schedulePurge(run.instanceId(), expiry(event).orElseThrow());
         };
     }
 
-    private Mono<Void> terminate(Obligation child) {
+    private Mono<Void> terminate(SideEffect child) {
         HistoryEvent termination = Events.at(time.now())
                 .setRouter(child.event().getRouter())
                 .setExecutionTerminated(ExecutionTerminatedEvent.newBuilder().setRecurse(true))
@@ -147,21 +147,21 @@ final class ObligationExecutor {
     }
 
     /**
-     * For an obligation of an earlier activation: whether it must be fulfilled again. Only an activity does harm when it is repeated, so
+     * For a side effect of an earlier activation: whether it must be performed again. Only an activity does harm when it is repeated, so
      * that waits for one that may still be running.
      *
      * @param calls limits the calls of the scheduler
      */
-    Mono<Boolean> isUnfulfilled(Obligation obligation, long activatedNanos, Limiter calls) {
-        if (obligation.kind() != Obligation.Kind.RUN_ACTIVITY || !messenger.isOwn(obligation.appId())) {
+    Mono<Boolean> isUnfinished(SideEffect sideEffect, long activatedNanos, Limiter calls) {
+        if (sideEffect.kind() != SideEffect.Kind.RUN_ACTIVITY || !messenger.isOwn(sideEffect.appId())) {
             return Mono.just(true);
         }
-        Activity activity = Activity.of(obligation.run(), obligation.event());
+        Activity activity = Activity.of(sideEffect.run(), sideEffect.event());
         LocalActivities.Execution running = activities.find(activity);
         if (running != null) {
             return running.delivered().thenReturn(false);
         }
-        return calls.run(0, Mono.defer(() -> reminders.hasActivity(obligation.run(), obligation.event())))
+        return calls.run(0, Mono.defer(() -> reminders.hasActivity(sideEffect.run(), sideEffect.event())))
                 .flatMap(hasReminder -> hasReminder
                         ? Mono.just(false)
                         : leases.awaitRelease(activity, activatedNanos)

@@ -9,4 +9,4 @@ import java.util.List;
  * @param past a view, which changes with the next commit
  * @param unacknowledged how many events at the end of {@code added} are not stored, so that their senders can still be refused
  */
-public record Episode(Run run, List<HistoryEvent> past, List<HistoryEvent> added, int unacknowledged) {}
+public record WorkflowTask(Run run, List<HistoryEvent> past, List<HistoryEvent> added, int unacknowledged) {}

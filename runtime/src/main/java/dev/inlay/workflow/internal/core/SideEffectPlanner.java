@@ -2,7 +2,7 @@ package dev.inlay.workflow.internal.core;
 
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
-import dev.inlay.workflow.internal.core.Obligation.Kind;
+import dev.inlay.workflow.internal.core.SideEffect.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,18 +12,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads from a history what the workflow owes. */
-public final class Obligations {
+/** Reads from a history which side effects it requires. */
+public final class SideEffectPlanner {
 
-    private Obligations() {}
+    private SideEffectPlanner() {}
 
     /**
      * What a commit adds.
      *
      * @param before does not have the commit yet
      */
-    public static List<Obligation> of(Instance before, Run run, Commit commit) {
-        List<Obligation> owed = new ArrayList<>();
+    public static List<SideEffect> of(Instance before, Run run, Commit commit) {
+        List<SideEffect> pending = new ArrayList<>();
         Predicate<HistoryEvent> isOpen = unresolvedBy(
                         Stream.concat(commit.appended().stream(), commit.inbox().stream()))
                 .and(task -> commit.generation() != before.generation()
@@ -39,38 +39,38 @@ public final class Obligations {
         for (HistoryEvent event : commit.appended()) {
             boolean isNeedless = event.hasTimerCreated() && (end != null || cancelled.contains(event.getEventId()));
             if (Events.isTask(event) && isOpen.test(event) && !isNeedless) {
-                owed.add(begin(run, event));
+                pending.add(begin(run, event));
             }
         }
         if (end != null) {
             Stream<HistoryEvent> open = commit.generation() == before.generation()
                     ? before.history().openTasks()
                     : Stream.empty();
-            addEnd(owed, run, end, isRecursive, open.filter(isOpen));
+            addEnd(pending, run, end, isRecursive, open.filter(isOpen));
         } else {
             for (HistoryEvent event : commit.replaced().values()) {
                 if (Events.isTask(event) && !cancelled.contains(event.getEventId())) {
-                    owed.add(begin(run, event));
+                    pending.add(begin(run, event));
                 }
             }
         }
-        return owed;
+        return pending;
     }
 
-    /** Everything that may still be owed. The history does not say what of it was done. */
-    public static List<Obligation> all(Instance instance) {
-        List<Obligation> owed = new ArrayList<>();
+    /** Everything that may still be pending. The history does not say what of it was done. */
+    public static List<SideEffect> all(Instance instance) {
+        List<SideEffect> pending = new ArrayList<>();
         Run run = instance.run();
         if (run == null) {
-            return owed;
+            return pending;
         }
         History history = instance.history();
         HistoryEvent end = history.end();
         if (end != null) {
-            addOfLastStep(owed, run, history.events());
+            addOfLastStep(pending, run, history.events());
             HistoryEvent termination = history.termination();
             addEnd(
-                    owed,
+                    pending,
                     run,
                     end,
                     termination != null && termination.getExecutionTerminated().getRecurse(),
@@ -78,17 +78,17 @@ public final class Obligations {
         } else {
             history.openTasks()
                     .filter(unresolvedBy(instance.inbox().stream()))
-                    .forEach(task -> owed.add(begin(run, task)));
-            owed.addAll(toStart(instance, instance.inbox(), instance.generation()));
+                    .forEach(task -> pending.add(begin(run, task)));
+            pending.addAll(toStart(instance, instance.inbox(), instance.generation()));
         }
-        return owed;
+        return pending;
     }
 
     /** What storing these events adds: the timer of a workflow that is to start later. */
-    public static List<Obligation> toStart(Instance instance, List<HistoryEvent> events, long generation) {
+    public static List<SideEffect> toStart(Instance instance, List<HistoryEvent> events, long generation) {
         HistoryEvent start = Instance.startAmong(events);
         return start != null && start.getExecutionStarted().hasScheduledStartTimestamp()
-                ? List.of(new Obligation(
+                ? List.of(new SideEffect(
                         Kind.CREATE_START_TIMER,
                         new Run(instance.id(), generation, start.getExecutionStarted()),
                         start))
@@ -109,36 +109,36 @@ public final class Obligations {
     }
 
     /** A workflow can end with tasks that it does not wait for. */
-    private static void addOfLastStep(List<Obligation> owed, Run run, List<HistoryEvent> events) {
+    private static void addOfLastStep(List<SideEffect> pending, Run run, List<HistoryEvent> events) {
         for (int i = events.size() - 1; i >= 0 && !events.get(i).hasWorkflowStarted(); i--) {
             if (Events.isTask(events.get(i)) && !events.get(i).hasTimerCreated()) {
-                owed.add(begin(run, events.get(i)));
+                pending.add(begin(run, events.get(i)));
             }
         }
     }
 
-    private static Obligation begin(Run run, HistoryEvent task) {
+    private static SideEffect begin(Run run, HistoryEvent task) {
         Kind kind = task.hasTaskScheduled()
                 ? Kind.RUN_ACTIVITY
                 : task.hasTimerCreated() ? Kind.CREATE_TIMER : Kind.START_CHILD;
-        return new Obligation(kind, run, task);
+        return new SideEffect(kind, run, task);
     }
 
     private static void addEnd(
-            List<Obligation> owed, Run run, HistoryEvent end, boolean isRecursive, Stream<HistoryEvent> open) {
+            List<SideEffect> pending, Run run, HistoryEvent end, boolean isRecursive, Stream<HistoryEvent> open) {
         open.forEach(task -> {
             if (task.hasTimerCreated()) {
-                owed.add(new Obligation(Kind.DELETE_TIMER, run, task));
+                pending.add(new SideEffect(Kind.DELETE_TIMER, run, task));
             } else if (isRecursive && task.hasChildWorkflowInstanceCreated()) {
-                owed.add(new Obligation(Kind.TERMINATE_CHILD, run, task));
+                pending.add(new SideEffect(Kind.TERMINATE_CHILD, run, task));
             }
         });
         if (run.start().hasParentInstance()) {
-            owed.add(new Obligation(Kind.TELL_PARENT, run, end));
+            pending.add(new SideEffect(Kind.TELL_PARENT, run, end));
         }
         if (end.getExecutionCompleted().getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_TERMINATED) {
-            owed.add(new Obligation(Kind.LEAVE_QUEUE, run, end));
+            pending.add(new SideEffect(Kind.LEAVE_QUEUE, run, end));
         }
-        owed.add(new Obligation(Kind.SCHEDULE_PURGE, run, end));
+        pending.add(new SideEffect(Kind.SCHEDULE_PURGE, run, end));
     }
 }

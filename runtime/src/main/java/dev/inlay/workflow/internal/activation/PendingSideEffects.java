@@ -4,10 +4,10 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.workflow.internal.core.Commit;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Instance;
-import dev.inlay.workflow.internal.core.Obligation;
-import dev.inlay.workflow.internal.core.Obligation.Kind;
-import dev.inlay.workflow.internal.core.Obligations;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
+import dev.inlay.workflow.internal.core.SideEffect.Kind;
+import dev.inlay.workflow.internal.core.SideEffectPlanner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The obligations that an activation has begun to fulfil, until they have ended. */
-final class PendingObligations {
+/** The side effects that an activation has begun to perform, until they have ended. */
+final class PendingSideEffects {
 
     /** A parent need not wait for its child, so the start of one is retried for so long after the end of the parent's run. */
     private static final Duration CHILD_GRACE = Duration.ofMinutes(1);
@@ -25,7 +25,7 @@ final class PendingObligations {
     private final ActivationContext context;
 
     /** The last one of each subject. */
-    private final Map<Obligation.Subject, Command.Fulfil> pending = new LinkedHashMap<>();
+    private final Map<SideEffect.Subject, Command.Perform> pending = new LinkedHashMap<>();
 
     private long lastId;
     private int needingRecovery;
@@ -33,7 +33,7 @@ final class PendingObligations {
     /** Whether this activation has begun to tell the parent, the children and the queue of the workflow's end. */
     private boolean announcesEnd;
 
-    PendingObligations(ActivationContext context) {
+    PendingSideEffects(ActivationContext context) {
         this.context = context;
     }
 
@@ -45,31 +45,31 @@ final class PendingObligations {
         return needingRecovery > 0;
     }
 
-    /** All that an earlier activation may have left unfulfilled. */
-    List<Obligation> ofHistory() {
-        return context.settings.needed(Obligations.all(context.instance));
+    /** All that an earlier activation may have left unfinished. */
+    List<SideEffect> ofHistory() {
+        return context.settings.needed(SideEffectPlanner.all(context.instance));
     }
 
-    void begin(List<Obligation> obligations, boolean areRecovered) {
-        for (Obligation obligation : obligations) {
-            Command.Fulfil earlier = pending.get(obligation.subject());
-            if (earlier != null && earlier.obligation().kind() == obligation.kind()) {
+    void begin(List<SideEffect> sideEffects, boolean areRecovered) {
+        for (SideEffect sideEffect : sideEffects) {
+            Command.Perform earlier = pending.get(sideEffect.subject());
+            if (earlier != null && earlier.sideEffect().kind() == sideEffect.kind()) {
                 continue;
             } else if (earlier != null) {
                 withdraw(earlier);
                 remove(earlier);
             }
-            Command.Fulfil command =
-                    new Command.Fulfil(++lastId, obligation, areRecovered, earlier == null ? 0 : earlier.id());
-            pending.put(obligation.subject(), command);
-            needingRecovery += obligation.needsRecovery() ? 1 : 0;
+            Command.Perform command =
+                    new Command.Perform(++lastId, sideEffect, areRecovered, earlier == null ? 0 : earlier.id());
+            pending.put(sideEffect.subject(), command);
+            needingRecovery += sideEffect.needsRecovery() ? 1 : 0;
             context.emit(command);
         }
     }
 
-    void remove(Command.Fulfil command) {
-        if (pending.remove(command.obligation().subject(), command)
-                && command.obligation().needsRecovery()) {
+    void remove(Command.Perform command) {
+        if (pending.remove(command.sideEffect().subject(), command)
+                && command.sideEffect().needsRecovery()) {
             needingRecovery--;
         }
     }
@@ -81,24 +81,24 @@ final class PendingObligations {
             announcesEnd = true;
             begin(
                     ofHistory().stream()
-                            .filter(PendingObligations::isAnnouncement)
+                            .filter(PendingSideEffects::isAnnouncement)
                             .toList(),
                     true);
         }
-        return pending.values().stream().noneMatch(each -> isAnnouncement(each.obligation()));
+        return pending.values().stream().noneMatch(each -> isAnnouncement(each.sideEffect()));
     }
 
-    private static boolean isAnnouncement(Obligation obligation) {
-        return obligation.kind() == Kind.TELL_PARENT
-                || obligation.kind() == Kind.TERMINATE_CHILD
-                || obligation.kind() == Kind.LEAVE_QUEUE;
+    private static boolean isAnnouncement(SideEffect sideEffect) {
+        return sideEffect.kind() == Kind.TELL_PARENT
+                || sideEffect.kind() == Kind.TERMINATE_CHILD
+                || sideEffect.kind() == Kind.LEAVE_QUEUE;
     }
 
     /** Applies a written commit to the instance, and withdraws what it has made needless. Returns the deletions of obsolete timers. */
-    List<Obligation> apply(Commit commit) {
+    List<SideEffect> apply(Commit commit) {
         Instance instance = context.instance;
         Run before = instance.run();
-        List<Obligation> deletions = new ArrayList<>();
+        List<SideEffect> deletions = new ArrayList<>();
         boolean isNewRun = commit.generation() != instance.generation();
         // Under daprd's names, the deletion would hit a timer of the next run.
         if (before != null
@@ -108,14 +108,14 @@ final class PendingObligations {
             instance.history()
                     .openTasks()
                     .filter(HistoryEvent::hasTimerCreated)
-                    .forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, before, timer)));
+                    .forEach(timer -> deletions.add(new SideEffect(Kind.DELETE_TIMER, before, timer)));
         }
         // The results that stay in the inbox were seen when they came.
         Stream<HistoryEvent> stored = commit.inbox().stream().skip(instance.keptOfInbox(commit));
         List<HistoryEvent> obsolete = instance.apply(commit);
         Run run = instance.run();
         if (run != null) {
-            obsolete.forEach(timer -> deletions.add(new Obligation(Kind.DELETE_TIMER, run, timer)));
+            obsolete.forEach(timer -> deletions.add(new SideEffect(Kind.DELETE_TIMER, run, timer)));
             Stream.concat(commit.appended().stream(), stored).forEach(each -> withdraw(run, Events.resolvedTask(each)));
             commit.replaced().values().stream()
                     .filter(HistoryEvent::hasInlayRetry)
@@ -129,8 +129,8 @@ final class PendingObligations {
     }
 
     /** What is under way goes on, but the workflow does not wait for its activities. */
-    private void withdrawAfterRun(Command.Fulfil command) {
-        switch (command.obligation().kind()) {
+    private void withdrawAfterRun(Command.Perform command) {
+        switch (command.sideEffect().kind()) {
             case START_CHILD -> context.emit(new Command.Withdraw(command.id(), CHILD_GRACE));
             case CREATE_TIMER -> withdraw(command);
             case RUN_ACTIVITY -> {
@@ -147,11 +147,11 @@ final class PendingObligations {
 
     private void withdraw(Run run, @Nullable Integer task) {
         if (task != null) {
-            withdraw(pending.get(new Obligation.Subject(run.executionId(), run.generation(), task)));
+            withdraw(pending.get(new SideEffect.Subject(run.executionId(), run.generation(), task)));
         }
     }
 
-    private void withdraw(Command.@Nullable Fulfil command) {
+    private void withdraw(Command.@Nullable Perform command) {
         if (command != null) {
             context.emit(new Command.Withdraw(command.id(), Duration.ZERO));
         }

@@ -10,8 +10,8 @@ import dev.inlay.workflow.internal.activation.Command;
 import dev.inlay.workflow.internal.activation.RecoveryReminder;
 import dev.inlay.workflow.internal.activation.Request;
 import dev.inlay.workflow.internal.core.Arrival;
-import dev.inlay.workflow.internal.core.Obligation;
 import dev.inlay.workflow.internal.core.Run;
+import dev.inlay.workflow.internal.core.SideEffect;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import java.time.Duration;
@@ -28,8 +28,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** Retries the obligations of one activation with exponential back-off, and reports those that keep failing. Thread-safe. */
-final class ObligationRetries {
+/** Retries the side effects of one activation with exponential back-off, and reports those that keep failing. Thread-safe. */
+final class SideEffectRetries {
 
     /** So a large fan-out does not flood scheduler and other instances. */
     private static final int MAX_CALLS = 32;
@@ -41,7 +41,7 @@ final class ObligationRetries {
 
     private static final Duration SLOW_CALL = Duration.ofSeconds(30);
 
-    private final ObligationExecutor executor;
+    private final SideEffectExecutor executor;
     private final StuckWorkflows stuck;
     private final Function<Request, Mono<Void>> workflow;
     private final TimeSource time;
@@ -56,8 +56,8 @@ final class ObligationRetries {
     }
 
     /** @param workflow gets the results of tasks that cannot begin */
-    ObligationRetries(
-            ObligationExecutor executor,
+    SideEffectRetries(
+            SideEffectExecutor executor,
             StuckWorkflows stuck,
             Function<Request, Mono<Void>> workflow,
             TimeSource time) {
@@ -69,23 +69,23 @@ final class ObligationRetries {
         this.calls = new Limiter("the calls of a workflow", MAX_CALLS, QueueLimit.STANDARD, time.detachedScheduler());
     }
 
-    void fulfil(Command.Fulfil command, Runnable onEnd) {
-        Obligation obligation = command.obligation();
-        Run run = obligation.run();
+    void perform(Command.Perform command, Runnable onEnd) {
+        SideEffect sideEffect = command.sideEffect();
+        Run run = sideEffect.run();
         Loop loop = new Loop();
         loops.put(command.id(), loop);
         BooleanSupplier isWanted = () -> time.now().isBefore(loop.deadline);
         Mono<Void> attempt = Mono.defer(
-                        () -> executor.fulfil(obligation, call -> calls.run(0, watched(obligation, call))))
+                        () -> executor.perform(sideEffect, call -> calls.run(0, watched(sideEffect, call))))
                 .map(result -> new Request.Event(new Arrival(result, run.generation(), run.executionId())))
                 .flatMap(workflow);
         Mono<Void> work = command.isRecovered()
-                ? Mono.defer(() -> executor.isUnfulfilled(obligation, activatedNanos, calls))
+                ? Mono.defer(() -> executor.isUnfinished(sideEffect, activatedNanos, calls))
                         .takeUntilOther(loop.withdrawn.asMono())
-                        .flatMap(isUnfulfilled -> isUnfulfilled && isWanted.getAsBoolean() ? attempt : Mono.empty())
+                        .flatMap(isUnfinished -> isUnfinished && isWanted.getAsBoolean() ? attempt : Mono.empty())
                 : attempt;
         Loop earlier = loops.get(command.after());
-        retried(earlier == null ? work : earlier.ended.asMono().then(work), obligation, isWanted)
+        retried(earlier == null ? work : earlier.ended.asMono().then(work), sideEffect, isWanted)
                 .onErrorComplete()
                 .subscribe(null, null, () -> {
                     loops.remove(command.id());
@@ -94,7 +94,7 @@ final class ObligationRetries {
                 });
     }
 
-    /** An attempt that has begun goes on, so that the next obligation of its subject follows it. One call at a time. */
+    /** An attempt that has begun goes on, so that the next side effect of its subject follows it. One call at a time. */
     void withdraw(Command.Withdraw command) {
         Loop loop = loops.get(command.id());
         if (loop != null && command.grace().isZero()) {
@@ -105,49 +105,51 @@ final class ObligationRetries {
         }
     }
 
-    /** Retries until all are fulfilled, or the subscription is cancelled. Returns the results of the tasks that cannot begin. */
-    Mono<List<HistoryEvent>> dispatch(List<Obligation> obligations) {
-        return Flux.fromIterable(obligations)
+    /** Retries until all are performed, or the subscription is cancelled. Returns the results of the tasks that cannot begin. */
+    Mono<List<HistoryEvent>> dispatch(List<SideEffect> sideEffects) {
+        return Flux.fromIterable(sideEffects)
                 .flatMap(
                         each -> retried(
-                                Mono.defer(() -> executor.fulfil(each, call -> watched(each, call))), each, () -> true),
+                                Mono.defer(() -> executor.perform(each, call -> watched(each, call))),
+                                each,
+                                () -> true),
                         MAX_CALLS)
                 .collectList();
     }
 
     /** A call can also wait without failing, as for a host of its actor. */
-    private Mono<Void> watched(Obligation obligation, Mono<Void> call) {
+    private Mono<Void> watched(SideEffect sideEffect, Mono<Void> call) {
         // Often enough to renew the report.
         Mono<Void> watchdog = Flux.interval(SLOW_CALL, RecoveryReminder.DELAY, time.scheduler())
-                .doOnNext(tick -> report(obligation, new TimeoutException("there is no answer")))
+                .doOnNext(tick -> report(sideEffect, new TimeoutException("there is no answer")))
                 .then();
         return Mono.firstWithSignal(call, watchdog);
     }
 
     /** @param isWanted is asked after each failure, and before the next attempt */
-    private <T> Mono<T> retried(Mono<T> work, Obligation obligation, BooleanSupplier isWanted) {
+    private <T> Mono<T> retried(Mono<T> work, SideEffect sideEffect, BooleanSupplier isWanted) {
         AtomicInteger failures = new AtomicInteger();
         return work.doOnError(error -> {
                     if (isWanted.getAsBoolean() && failures.incrementAndGet() >= ATTEMPTS_UNTIL_WARNING) {
-                        report(obligation, error);
+                        report(sideEffect, error);
                     }
                 })
                 .retryWhen(BackoffRetry.of(BACKOFF, error -> isWanted.getAsBoolean(), time))
                 .doOnSuccess(result -> {
                     if (failures.get() >= ATTEMPTS_UNTIL_WARNING) {
-                        stuck.clear(obligation.run().instanceId(), StuckReason.DELIVERY);
+                        stuck.clear(sideEffect.run().instanceId(), StuckReason.DELIVERY);
                     }
                 });
     }
 
-    private void report(Obligation obligation, Throwable failure) {
-        String id = obligation.run().instanceId();
+    private void report(SideEffect sideEffect, Throwable failure) {
+        String id = sideEffect.run().instanceId();
         if (failure instanceof StuckException known) {
             stuck.report(id, known);
             return;
         }
-        String what = obligation.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                + (obligation.appId().isEmpty() ? "" : " in the application '" + obligation.appId() + "'");
+        String what = sideEffect.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (sideEffect.appId().isEmpty() ? "" : " in the application '" + sideEffect.appId() + "'");
         stuck.report(id, StuckReason.DELIVERY, "it keeps trying to " + what + ": " + ErrorMessages.of(failure));
     }
 }

@@ -8,12 +8,12 @@ import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowStartedEvent;
-import dev.inlay.workflow.internal.core.Obligation.Kind;
+import dev.inlay.workflow.internal.core.SideEffect.Kind;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ObligationsTests {
+class SideEffectPlannerTests {
 
     private static final HistoryEvent STEP = Events.at(Instant.EPOCH)
             .setWorkflowStarted(WorkflowStartedEvent.getDefaultInstance())
@@ -43,10 +43,12 @@ class ObligationsTests {
 
         Instance instance = stored(List.of(STEP, START, task), List.of(resultOf(activity(0, "first"))));
 
-        assertThat(Obligations.all(instance)).extracting(Obligation::event).containsExactly(task);
+        assertThat(SideEffectPlanner.all(instance))
+                .extracting(SideEffect::event)
+                .containsExactly(task);
         assertThat(new Admission(instance, 1 << 20).judge(Arrival.of(resultOf(task))))
                 .isEqualTo(Admission.Verdict.ACCEPT);
-        assertThat(Obligations.all(stored(List.of(STEP, START, task), List.of(resultOf(task)))))
+        assertThat(SideEffectPlanner.all(stored(List.of(STEP, START, task), List.of(resultOf(task)))))
                 .isEmpty();
     }
 
@@ -60,9 +62,9 @@ class ObligationsTests {
 
         Instance instance = stored(List.of(STEP, START, activity(0, ""), STEP, last, end), List.of());
 
-        assertThat(Obligations.all(instance))
+        assertThat(SideEffectPlanner.all(instance))
                 .filteredOn(owed -> owed.kind() == Kind.RUN_ACTIVITY)
-                .extracting(Obligation::event)
+                .extracting(SideEffect::event)
                 .containsExactly(last);
     }
 }

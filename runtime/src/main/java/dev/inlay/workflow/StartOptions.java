@@ -125,7 +125,8 @@ public final class StartOptions {
 
     /**
      * Returns a copy of these options with a priority in the queue that {@link Workflow#queue} names. The queue admits
-     * the pending workflows with the highest priority first, also among those that have the same {@link #queueKey}.
+     * the pending workflows with the highest priority first, also among those that wait for the same {@link #queueKey}.
+     * A pending workflow that already has that key is not overtaken, but inherits the priority.
      *
      * @param priority the priority, from 0 to 100. The default is 0
      * @return the new options

@@ -15,8 +15,11 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoredValue;
 import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
+import dev.inlay.workflow.internal.core.Instance;
 import dev.inlay.workflow.internal.core.QueueChange;
+import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -144,11 +147,31 @@ final class QueueActor {
                                 .read(ticket.getInstanceId())
                                 .map(instance -> Map.entry(ticket, instance)),
                         MAX_CALLS)
-                .doOnNext(found -> queue.checked(
-                        found.getKey(),
-                        found.getValue(),
-                        Queues.admission(key.id(), found.getKey().getId())))
+                .concatMap(found -> {
+                    Ticket ticket = found.getKey();
+                    queue.checked(ticket, found.getValue(), Queues.admission(key.id(), ticket.getId()));
+                    return passOnPriority(queue, ticket, found.getValue());
+                })
                 .then();
+    }
+
+    /** The next check repeats what fails. */
+    private Mono<Void> passOnPriority(QueueChange queue, Ticket ticket, Instance workflow) {
+        Run run = workflow.run();
+        QueueRoute route = run == null ? null : parts.queues().routeOf(run);
+        QueueRoute.Gate shared = route == null ? null : route.shared();
+        QueueRoute.Gate ofKey = route == null ? null : route.ofKey();
+        if (route == null || shared == null || ofKey == null || !ofKey.id().equals(key.id())) {
+            return Mono.empty();
+        }
+        int priority = queue.priorityToInherit(ticket, workflow, route);
+        return priority == 0
+                ? Mono.empty()
+                : parts.queues()
+                        .enter(shared.id(), shared.request(ticket, priority))
+                        .doOnNext(isAdmitted -> queue.inherited(priority))
+                        .onErrorComplete()
+                        .then();
     }
 
     private Mono<QueueChange> change(Consumer<QueueChange> action) {

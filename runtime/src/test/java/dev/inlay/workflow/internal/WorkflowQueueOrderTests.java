@@ -229,6 +229,48 @@ class WorkflowQueueOrderTests extends QueueScenarios {
         assertThat(beans.calls).containsExactly("c100", "b5", "e5", "a0", "d0");
     }
 
+    @Test
+    void aPendingWorkflowInheritsThePriorityOfThoseThatWaitForItsKey() {
+        deploy(1, 1, null, run -> run.shop.echo(run.flow.id()) + run.next());
+        start("holder", "other");
+        for (String id : List.of("a0", "b1", "c1", "d1", "a100")) {
+            StartOptions options =
+                    StartOptions.withId(id).queueKey(id.substring(0, 1)).priority(Integer.parseInt(id.substring(1)));
+            beans.lab.result(beans.client().start(Script.class, options, script -> script.run("")));
+        }
+        beans.lab.killAll();
+        beans.lab.pass(Duration.ofHours(1));
+        assertThat(beans.lab.keys())
+                .filteredOn(key -> key.contains("waiter-"))
+                .as("each once, and a0 again")
+                .hasSize(6);
+        for (int i = 0; i < 6; i++) {
+            assertThat(beans.calls).hasSize(i + 1);
+            beans.signal(beans.calls.get(i), "");
+            beans.lab.pass(Duration.ofSeconds(1));
+        }
+
+        // b1 can get the slot while a100 is getting its key.
+        assertThat(beans.calls).startsWith("holder", "a0").endsWith("c1", "d1").contains("a100");
+        // For the checks that had backed off.
+        beans.lab.pass(Duration.ofMinutes(11));
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aSuspendedWorkflowKeepsItsTurn() {
+        deploy(1, null, null, Scripted::next);
+        List.of("a", "b", "c").forEach(id -> start(id, id));
+        beans.lab.result(beans.client().suspend("b"));
+        beans.signal("a", "");
+        beans.lab.pass(MINUTE);
+        assertThat(running("b", "c")).isEmpty();
+        beans.lab.result(beans.client().resume("b"));
+        beans.lab.pass(Duration.ofSeconds(1));
+
+        assertThat(running("b", "c")).containsExactly("b");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {-1, 101})
     void aPriorityOutOfRangeIsRefused(int priority) {

@@ -157,6 +157,10 @@ public final class QueueChange {
         } else {
             add(ticket, request.getPriority());
         }
+        if (request.getPriority() > state.getInheritedPriority()) {
+            // The check passes the priority on.
+            resetBackoff();
+        }
     }
 
     /** A caller that repeats an interrupted start has a new ticket, which must not wait behind the first one. */
@@ -233,6 +237,7 @@ public final class QueueChange {
     private void take(Ticket ticket) {
         long interval = state.getLimits().getIntervalMicros();
         if (holders.add(ticket)) {
+            state.clearInheritedPriority();
             state.setNextAdmission(interval == 0 ? 0 : nextAdmission() + interval);
         }
         resetBackoff();
@@ -318,6 +323,25 @@ public final class QueueChange {
                 holders.add(reserved.getTicket());
             }
         }
+    }
+
+    /**
+     * Priority inheritance: a workflow keeps the permit of its key while it waits in the shared semaphore, where a low priority would starve the
+     * waiters of that key. Returns the priority with which it must enter there again, or 0.
+     */
+    public int priorityToInherit(Ticket ticket, Instance workflow, QueueRoute route) {
+        int highest = Math.min(waiters.highestPriority(), QueueRoute.MAX_PRIORITY);
+        return highest > Math.max(route.priority(), state.getInheritedPriority())
+                        && holds(ticket)
+                        && !admitted.contains(ticket)
+                        && QueueProgress.of(ticket, workflow) == QueueProgress.WAITING
+                ? highest
+                : 0;
+    }
+
+    /** Otherwise each check would add a waiter to the shared semaphore. */
+    public void inherited(int priority) {
+        state.setInheritedPriority(priority);
     }
 
     /** A workflow that has the admission can still be waiting in its next queue. */

@@ -126,7 +126,7 @@ public final class QueueWaiters {
         return changes;
     }
 
-    private int highestPriority() {
+    int highestPriority() {
         return state.getPrioritiesCount() == 0
                 ? 0
                 : Collections.max(state.getPrioritiesMap().keySet());

@@ -26,6 +26,8 @@ final class Hosting {
     /** So a series of calls does not move actors for each call, and a termination reaches the children. */
     private static final Duration LINGER = Duration.ofSeconds(5);
 
+    private static final Duration HOST_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     private final ActorRegistry registry;
 
     private final RuntimeActors actors;
@@ -65,14 +67,24 @@ final class Hosting {
 
     /** Makes a call of a workflow that needs no worker. If no instance hosts workflows, this one does so meanwhile. */
     <T> Mono<T> evenWithoutWorker(ActorKey workflow, Mono<T> call) {
-        Mono<T> hosted = Mono.using(() -> countCalls(1), calls -> call, calls -> time.detachedScheduler()
-                .schedule(() -> countCalls(-1), LINGER.toNanos(), TimeUnit.NANOSECONDS));
+        // The last worker can leave during the call, or just before it, while placement still has its instance.
+        Mono<Boolean> lastHostLeaves = Mono.delay(HOST_CHECK_INTERVAL, time.scheduler())
+                .flatMap(tick -> actors.hasHost(workflow).onErrorComplete())
+                .repeat()
+                .filter(hasHost -> !hasHost)
+                .next();
+        Mono<T> withFallback = Mono.firstWithSignal(call, lastHostLeaves.then(hosted(Mono.<T>never())));
         return Mono.defer(() -> hasWorker
-                ? call
+                ? withFallback
                 : actors.hasHost(workflow)
                         // Without placement, the call fails with the reason.
                         .timeout(LINGER, Mono.just(true), time.scheduler())
-                        .flatMap(hasHost -> hasHost && !isHostingForCalls() ? call : hosted));
+                        .flatMap(hasHost -> hasHost && !isHostingForCalls() ? withFallback : hosted(call)));
+    }
+
+    private <T> Mono<T> hosted(Mono<T> call) {
+        return Mono.using(() -> countCalls(1), calls -> call, calls -> time.detachedScheduler()
+                .schedule(() -> countCalls(-1), LINGER.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     private synchronized boolean isHostingForCalls() {

@@ -20,6 +20,7 @@ import dev.inlay.workflow.internal.core.Events;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
@@ -138,6 +139,23 @@ class WorkflowScenarioTests {
 
             lab.pass(MINUTE);
             assertThat(lab.keys()).isEmpty();
+            assertThat(host.placement.hasHosts).isFalse();
+        }
+
+        @Test
+        void aPurgeGoesOnIfPlacementLearnsOnlyAfterItsBeginningThatTheLastWorkerHasLeft() {
+            lab.start("wait", "a", "");
+            lab.pass(MINUTE);
+            lab.workers.forEach(Disposable::dispose);
+            lab.pass(MINUTE);
+            LabInstance host = lab.instances.get(lab.instances.get(0).placement.owner("a"));
+            CompletableFuture<Integer> purge =
+                    host.engine.client().purge("a", true, true).toFuture();
+            host.placement.hasHosts = false;
+            lab.pass(Duration.ofSeconds(5));
+
+            assertThat(purge).isCompletedWithValue(1);
+            lab.pass(MINUTE);
             assertThat(host.placement.hasHosts).isFalse();
         }
 

@@ -71,6 +71,9 @@ public class Till {
                 while (workflows.get(id).tags().isEmpty()) {
                     Thread.sleep(20);
                 }
+            } else if (arguments[0].equals("try-to-pay")) {
+                report.append(' ').append(tryToPay(workflows, id));
+                continue;
             } else if (arguments[0].equals("pay")) {
                 workflows.signal(Sale.class, id, Sale::pay);
                 while (workflows.get(id).status() == WorkflowStatus.RUNNING) {
@@ -82,5 +85,14 @@ public class Till {
         }
         System.out.println(report);
         Thread.currentThread().join();
+    }
+
+    private static String tryToPay(BlockingWorkflowClient workflows, String id) {
+        try {
+            workflows.signal(Sale.class, id, Sale::pay);
+            return "paid";
+        } catch (RuntimeException refusal) {
+            return refusal.getMessage().contains("is damaged") ? "unreadable" : refusal.toString();
+        }
     }
 }

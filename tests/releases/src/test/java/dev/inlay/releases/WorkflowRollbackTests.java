@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,25 +20,41 @@ class WorkflowRollbackTests {
     @TempDir
     Path folder;
 
-    @Test
-    void aRunThatReliesOnACorrectionWaitsForTheNextUpgrade() throws IOException {
-        Repository release = Release.all().stream()
+    private Repository release;
+
+    @BeforeEach
+    void compileAgainstTheRelease() throws IOException {
+        release = Release.all().stream()
                 .filter(each -> each.toString().equals("89d4ba38"))
                 .findFirst()
                 .orElseThrow()
                 .repository();
         Application.compile(
                 Release.PROGRAMS.resolve("rollback"), release.dependencies(STARTER), folder.resolve("classes"));
+    }
 
+    @Test
+    void aRunThatReliesOnACorrectionWaitsForTheNextUpgrade() throws IOException {
         assertThat(run(Repository.current(), "start")).containsExactly("> RUNNING RUNNING RUNNING");
         assertThat(run(release, "pay")).containsExactly("> COMPLETED STALLED STALLED");
         assertThat(run(Repository.current(), "read")).containsExactly("> 500 1500 500");
     }
 
-    private List<String> run(Repository libraries, String action) throws IOException {
+    @Test
+    void aCompactHistoryWaitsForTheNextUpgrade() throws IOException {
+        assertThat(run(Repository.current(), "start", "--inlay.workflows.compact-history=true"))
+                .containsExactly("> RUNNING RUNNING RUNNING");
+        assertThat(run(release, "try-to-pay")).containsExactly("> unreadable unreadable unreadable");
+        assertThat(run(Repository.current(), "pay")).containsExactly("> COMPLETED COMPLETED COMPLETED");
+        assertThat(run(Repository.current(), "read")).containsExactly("> 500 1500 500");
+    }
+
+    private List<String> run(Repository libraries, String action, String... properties) throws IOException {
         List<Path> classPath = new ArrayList<>(libraries.classPath(STARTER));
         classPath.add(0, folder.resolve("classes"));
-        List<String> command = Commands.java(folder, classPath, "till.Till", action, "--spring.application.name=till");
+        List<String> command = new ArrayList<>(
+                Commands.java(folder, classPath, "till.Till", action, "--spring.application.name=till"));
+        command.addAll(List.of(properties));
         try (ChildProcess till = ChildProcess.start(command, Map.of(), folder.resolve(action + ".log"))) {
             till.awaitReady(() -> !report(till).isEmpty());
             return report(till);

@@ -39,8 +39,7 @@ public record QueueSettings(int concurrency, int perKey, Duration interval) {
     /** @param tags those of the workflow's start */
     QueueRoute route(String queue, Map<String, String> tags) {
         String key = tags.get(StartOptions.QUEUE_KEY);
-        // Other clients can set any tag.
-        String priority = tags.getOrDefault(StartOptions.QUEUE_PRIORITY, "");
+
         return new QueueRoute(
                 queue,
                 key != null && perKey > 0
@@ -49,9 +48,13 @@ public record QueueSettings(int concurrency, int perKey, Duration interval) {
                 concurrency > 0 || !interval.isZero()
                         ? new QueueRoute.Gate(idOf(queue), concurrency, interval.toNanos() / 1_000)
                         : null,
-                PRIORITY.matcher(priority).matches()
-                        ? Math.min(Integer.parseInt(priority), QueueRoute.MAX_PRIORITY)
-                        : 0);
+                priorityOf(tags.getOrDefault(StartOptions.QUEUE_PRIORITY, "")));
+    }
+
+    /** Other clients can set any tag, and an invalid one must not overtake valid ones. */
+    private static int priorityOf(String tag) {
+        int priority = PRIORITY.matcher(tag).matches() ? Integer.parseInt(tag) : 0;
+        return priority <= QueueRoute.MAX_PRIORITY ? priority : 0;
     }
 
     /** Names and keys can have characters that the id of an actor cannot. */

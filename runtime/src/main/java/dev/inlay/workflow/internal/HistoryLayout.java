@@ -52,21 +52,26 @@ final class HistoryLayout {
         List<HistoryEvent> events = new ArrayList<>();
         while (events.size() < count) {
             int first = events.size();
-            events.addAll(decode(id, key(first), StateLayout.required(id, key(first), values)));
+            events.addAll(decode(id, key(first), StateEntries.required(id, key(first), values)));
             if (events.size() == first || events.size() > count) {
-                throw StateLayout.damaged(id, key(first), "has the wrong number of events", null);
+                throw StateEntries.damaged(id, key(first), "has the wrong number of events", null);
             }
             withoutKey.set(first + 1, events.size());
         }
         return events;
     }
 
-    /** Adds the changes of the history to the writes of a commit. */
-    void write(Instance before, Commit commit, StateLayout.Writes writes) {
+    /** Adds the changes of the history to the three parts of a commit's writes, and returns the new number of events. */
+    int write(
+            Instance before,
+            Commit commit,
+            List<StateChange> hidden,
+            List<StateChange> atomic,
+            List<StateChange> obsolete) {
         List<HistoryEvent> old = before.history().events();
         if (!commit.replaced().isEmpty()) {
             // Each of them is valid without the rest of the commit, and there can be thousands.
-            writes.hidden().addAll(replace(old, commit.replaced()));
+            hidden.addAll(replace(old, commit.replaced()));
         }
         int offset = commit.generation() == before.generation() ? old.size() : 0;
         int length = offset + commit.appended().size();
@@ -79,15 +84,16 @@ final class HistoryLayout {
             List<HistoryEvent> chunk = commit.appended().subList(first - offset, end - offset);
             if (!overwrites || withoutKey.get(first) || !chunk.equals(old.subList(first, endOf(first)))) {
                 chunk = fitting(chunk);
-                (overwrites ? writes.atomic() : writes.hidden()).add(encode(first, chunk));
+                (overwrites ? atomic : hidden).add(encode(first, chunk));
                 withoutKey.clear(first);
                 withoutKey.set(first + 1, first + chunk.size());
             }
             first += chunk.size();
         }
         if (length < old.size()) {
-            writes.obsolete().addAll(truncate(length, old.size()));
+            obsolete.addAll(truncate(length, old.size()));
         }
+        return length;
     }
 
     private List<StateChange> replace(List<HistoryEvent> old, Map<Integer, HistoryEvent> replaced) {
@@ -128,12 +134,12 @@ final class HistoryLayout {
     }
 
     private static String key(int index) {
-        return StateLayout.key(PREFIX, index);
+        return StateEntries.key(PREFIX, index);
     }
 
     private static StateChange encode(int first, List<HistoryEvent> events) {
         if (events.size() == 1) {
-            return StateLayout.set(key(first), events.get(0));
+            return StateEntries.set(key(first), events.get(0));
         }
         byte[] chunk =
                 BackendWorkflowState.newBuilder().addAllHistory(events).build().toByteArray();
@@ -147,13 +153,13 @@ final class HistoryLayout {
 
     private static List<HistoryEvent> decode(String id, String key, byte[] value) {
         if (value.length < 2 || value[0] != CHUNK_MARKER) {
-            return List.of(StateLayout.parse(HistoryEvent.parser(), id, key, value));
+            return List.of(StateEntries.parse(HistoryEvent.parser(), id, key, value));
         } else if (value[1] != VERSION) {
             throw new IllegalStateException(
                     "the history of the workflow '" + id + "' has version " + Byte.toUnsignedInt(value[1])
                             + ", but this release knows only version " + VERSION + " (cure: upgrade Inlay)");
         }
-        return StateLayout.parse(BackendWorkflowState.parser(), id, key, Arrays.copyOfRange(value, 2, value.length))
+        return StateEntries.parse(BackendWorkflowState.parser(), id, key, Arrays.copyOfRange(value, 2, value.length))
                 .getHistoryList();
     }
 }

@@ -1,9 +1,12 @@
 package dev.inlay.workflow.internal;
 
+import static dev.inlay.workflow.internal.StateEntries.damaged;
+import static dev.inlay.workflow.internal.StateEntries.key;
+import static dev.inlay.workflow.internal.StateEntries.parse;
+import static dev.inlay.workflow.internal.StateEntries.required;
+import static dev.inlay.workflow.internal.StateEntries.set;
+
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.UnknownFieldSet;
 import dev.inlay.actor.RawActorClient.StateChange;
@@ -77,18 +80,7 @@ final class StateLayout {
         List<StateChange> atomic = new ArrayList<>();
         List<StateChange> obsolete = new ArrayList<>();
         int oldHistory = before.history().events().size();
-        int newHistory = (commit.generation() == before.generation() ? oldHistory : 0)
-                + commit.appended().size();
-        Writes writes = new Writes(
-                hidden,
-                atomic,
-                obsolete,
-                BackendWorkflowStateMetadata.newBuilder()
-                        .setGeneration(commit.generation())
-                        .setHistoryLength(newHistory)
-                        .setInboxLength(commit.inbox().size())
-                        .build());
-        history.write(before, commit, writes);
+        int newHistory = history.write(before, commit, hidden, atomic, obsolete);
         for (int i = before.keptOfInbox(commit); i < commit.inbox().size(); i++) {
             (i < before.inbox().size() ? atomic : hidden)
                     .add(set(key(INBOX, i), commit.inbox().get(i)));
@@ -108,7 +100,15 @@ final class StateLayout {
                     recent.getTimesCount() == 0 ? null : StateValue.raw(recent.toByteArray()),
                     EXPIRING));
         }
-        return writes;
+        return new Writes(
+                hidden,
+                atomic,
+                obsolete,
+                BackendWorkflowStateMetadata.newBuilder()
+                        .setGeneration(commit.generation())
+                        .setHistoryLength(newHistory)
+                        .setInboxLength(commit.inbox().size())
+                        .build());
     }
 
     /** @param writeId is never used again, so no two values are equal */
@@ -134,19 +134,10 @@ final class StateLayout {
         return new Writes(List.of(), atomic, obsolete, null);
     }
 
-    static StateChange set(String key, Message value) {
-        return new StateChange(key, StateValue.raw(value.toByteArray()), Map.of());
-    }
-
     private static void deleteInbox(List<StateChange> changes, int from, int to) {
         for (int i = from; i < to; i++) {
             changes.add(new StateChange(key(INBOX, i), null, Map.of()));
         }
-    }
-
-    static String key(String prefix, int index) {
-        String digits = Integer.toString(index);
-        return prefix + "0".repeat(Math.max(0, 6 - digits.length())) + digits;
     }
 
     /** Early versions of Dapr wrote JSON. */
@@ -247,26 +238,5 @@ final class StateLayout {
                 .mapToObj(i -> key(INBOX, i))
                 .map(key -> parse(HistoryEvent.parser(), id, key, required(id, key, values)))
                 .toList();
-    }
-
-    static byte[] required(String id, String key, Map<String, StoredValue> values) {
-        StoredValue stored = values.get(key);
-        if (stored == null) {
-            throw damaged(id, key, "is missing", null);
-        }
-        return stored.value().bytes();
-    }
-
-    static <M> M parse(Parser<M> parser, String id, String key, byte[] bytes) {
-        try {
-            return parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw damaged(id, key, "cannot be read", e);
-        }
-    }
-
-    static IllegalStateException damaged(String id, String key, String fault, @Nullable Throwable cause) {
-        return new IllegalStateException(
-                "the state of the workflow '" + id + "' is damaged: its key '" + key + "' " + fault, cause);
     }
 }

@@ -150,7 +150,7 @@ final class QueueActor {
                 .concatMap(found -> {
                     Ticket ticket = found.getKey();
                     queue.checked(ticket, found.getValue(), Queues.admission(key.id(), ticket.getId()));
-                    return passOnPriority(queue, ticket, found.getValue());
+                    return queue.hasPriorityToPassOn() ? passOnPriority(queue, ticket, found.getValue()) : Mono.empty();
                 })
                 .then();
     }

@@ -57,9 +57,7 @@ record QueuedRetries(Queues queues, TimeSource time) {
 
     /** As a reservation, because a check would take a permit from a workflow that is still failed. */
     private Mono<Ticket> awaitPermit(QueueRoute.Gate gate, Ticket ticket, long sender) {
-        QueueRequest place = gate.request(ticket, QueueChange.RETRY_PRIORITY).toBuilder()
-                .setSender(sender)
-                .build();
+        QueueRequest place = gate.request(ticket, QueueChange.RETRY_PRIORITY, sender);
         return queues.reserve(gate.id(), List.of(place))
                 .next()
                 .onErrorComplete(Messenger::isTransient)

@@ -85,12 +85,7 @@ public final class Queues {
     /** Never fails, because the checks of the queue also remove a reservation. */
     Mono<Void> cancelReservations(QueueRoute route, Ticket ticket, long sender) {
         return Flux.fromIterable(route.gates())
-                .flatMap(gate -> attempt(
-                                gate.id(),
-                                CANCEL_RESERVATION,
-                                gate.request(ticket, 0).toBuilder()
-                                        .setSender(sender)
-                                        .build())
+                .flatMap(gate -> attempt(gate.id(), CANCEL_RESERVATION, gate.request(ticket, 0, sender))
                         .onErrorComplete())
                 .then();
     }

@@ -325,6 +325,11 @@ public final class QueueChange {
         }
     }
 
+    /** Whether {@link #priorityToInherit} can return a priority for any holder. */
+    public boolean hasPriorityToPassOn() {
+        return waiters.highestPriority() > state.getInheritedPriority();
+    }
+
     /**
      * Priority inheritance: a workflow keeps the permit of its key while it waits in the shared semaphore, where a low priority would starve the
      * waiters of that key. Returns the priority with which it must enter there again, or 0.

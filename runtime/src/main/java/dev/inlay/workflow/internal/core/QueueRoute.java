@@ -21,8 +21,15 @@ public record QueueRoute(
     public record Gate(String id, int concurrency, long intervalMicros) {
 
         public QueueRequest request(Ticket ticket, int priority) {
-            QueueRequest.Builder request =
-                    QueueRequest.newBuilder().setTicket(ticket).setPriority(priority);
+            return request(ticket, priority, 0);
+        }
+
+        /** @param sender identifies the caller that may cancel the reservation */
+        public QueueRequest request(Ticket ticket, int priority, long sender) {
+            QueueRequest.Builder request = QueueRequest.newBuilder()
+                    .setTicket(ticket)
+                    .setPriority(priority)
+                    .setSender(sender);
             if (concurrency > 0 || intervalMicros > 0) {
                 request.getLimitsBuilder().setConcurrency(concurrency).setIntervalMicros(intervalMicros);
             }

@@ -68,6 +68,7 @@ final class Hosting {
     /** Makes a call of a workflow that needs no worker. If no instance hosts workflows, this one does so meanwhile. */
     <T> Mono<T> evenWithoutWorker(ActorKey workflow, Mono<T> call) {
         // The last worker can leave during the call, or just before it, while placement still has its instance.
+        // This polls, because a worker that leaves before placement knows it may cause no change of placement.
         Mono<Boolean> lastHostLeaves = Mono.delay(HOST_CHECK_INTERVAL, time.scheduler())
                 .flatMap(tick -> actors.hasHost(workflow).onErrorComplete())
                 .repeat()

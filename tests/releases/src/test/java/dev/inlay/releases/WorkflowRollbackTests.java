@@ -24,11 +24,7 @@ class WorkflowRollbackTests {
 
     @BeforeEach
     void compileAgainstTheRelease() throws IOException {
-        release = Release.all().stream()
-                .filter(each -> each.toString().equals("89d4ba38"))
-                .findFirst()
-                .orElseThrow()
-                .repository();
+        release = Release.named("89d4ba38").repository();
         Application.compile(
                 Release.PROGRAMS.resolve("rollback"), release.dependencies(STARTER), folder.resolve("classes"));
     }

@@ -235,9 +235,8 @@ final class ActorStates {
             List<ExpectedValue> expected,
             Supplier<@Nullable StateValue> fence) {
         Keys keys = Keys.of(app, actor);
-        List<ExpectedValue> values = expected.stream()
-                .map(each -> new ExpectedValue(keys.key(each.key()), each.value()))
-                .toList();
+        List<ExpectedValue> values = new ArrayList<>(expected);
+        values.replaceAll(each -> new ExpectedValue(keys.key(each.key()), each.value()));
         return store.transact(changes.size() + 1, component -> {
                     List<StoreOperation> operations = new ArrayList<>(operations(keys, changes));
                     StateValue name = fence.get();

@@ -38,13 +38,23 @@ public final class JobNames {
         if (name.isEmpty()) {
             throw new IllegalArgumentException(what + " is empty");
         }
-        if (name.equals(".") || name.equals("..") || name.chars().anyMatch(JobNames::isForbidden)) {
+        if (name.equals(".") || name.equals("..") || hasForbidden(name)) {
             throw new IllegalArgumentException(
                     what + " is '" + name + "' (expected: no slash, backslash, #, ? or control character)");
         }
     }
 
-    private static boolean isForbidden(int character) {
-        return "/\\#?".indexOf(character) >= 0 || Character.isISOControl(character);
+    private static boolean hasForbidden(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char character = name.charAt(i);
+            if (character == '/'
+                    || character == '\\'
+                    || character == '#'
+                    || character == '?'
+                    || Character.isISOControl(character)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

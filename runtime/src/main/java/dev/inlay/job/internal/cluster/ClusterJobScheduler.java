@@ -152,6 +152,8 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     @Override
     protected <T> Mono<T> withStore(Function<JobStore, Mono<T>> call) {
         Mono<T> result = store.flatMap(call)
+                // Without a name, the timeout searches all operators for one at each subscription.
+                .name("job store")
                 .timeout(TIMEOUT, time.uncontrolled().scheduler())
                 .onErrorMap(TimeoutException.class, this::timedOut);
         return Handoff.fromIo(result, time.detachedScheduler());

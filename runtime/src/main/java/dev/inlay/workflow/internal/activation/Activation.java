@@ -12,6 +12,7 @@ import dev.inlay.workflow.internal.core.StopRules;
 import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.search.Rows;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -42,11 +43,17 @@ public final class Activation {
             Function<HistoryEvent, Optional<Instant>> expiry,
             Predicate<Run> hasQueue) {
         List<SideEffect> needed(List<SideEffect> all) {
-            return all.stream()
-                    .filter(each -> each.kind() != SideEffect.Kind.SCHEDULE_PURGE
-                            || expiry.apply(each.event()).isPresent())
-                    .filter(each -> each.kind() != SideEffect.Kind.LEAVE_QUEUE || hasQueue.test(each.run()))
-                    .toList();
+            List<SideEffect> needed = new ArrayList<>(all);
+            needed.removeIf(each -> !needs(each));
+            return needed;
+        }
+
+        private boolean needs(SideEffect sideEffect) {
+            return switch (sideEffect.kind()) {
+                case SCHEDULE_PURGE -> expiry.apply(sideEffect.event()).isPresent();
+                case LEAVE_QUEUE -> hasQueue.test(sideEffect.run());
+                default -> true;
+            };
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The side effects that an activation has begun to perform, until they have ended. */
@@ -111,15 +110,19 @@ final class PendingSideEffects {
                     .forEach(timer -> deletions.add(new SideEffect(Kind.DELETE_TIMER, before, timer)));
         }
         // The results that stay in the inbox were seen when they came.
-        Stream<HistoryEvent> stored = commit.inbox().stream().skip(instance.keptOfInbox(commit));
+        List<HistoryEvent> stored = commit.inbox()
+                .subList(instance.keptOfInbox(commit), commit.inbox().size());
         List<HistoryEvent> obsolete = instance.apply(commit);
         Run run = instance.run();
         if (run != null) {
             obsolete.forEach(timer -> deletions.add(new SideEffect(Kind.DELETE_TIMER, run, timer)));
-            Stream.concat(commit.appended().stream(), stored).forEach(each -> withdraw(run, Events.resolvedTask(each)));
-            commit.replaced().values().stream()
-                    .filter(HistoryEvent::hasInlayRetry)
-                    .forEach(retry -> withdraw(run, retry.getInlayRetry().getReplacedTask()));
+            commit.appended().forEach(each -> withdraw(run, Events.resolvedTask(each)));
+            stored.forEach(each -> withdraw(run, Events.resolvedTask(each)));
+            for (HistoryEvent replacement : commit.replaced().values()) {
+                if (replacement.hasInlayRetry()) {
+                    withdraw(run, replacement.getInlayRetry().getReplacedTask());
+                }
+            }
         }
         if (isNewRun || instance.hasEnded()) {
             List.copyOf(pending.values()).forEach(this::withdrawAfterRun);

@@ -14,6 +14,8 @@ import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Creates events, and reads what they have in common. */
@@ -213,5 +215,19 @@ public final class Events {
 
     static int size(HistoryEvent event) {
         return CodedOutputStream.computeMessageSize(1, event);
+    }
+
+    /** Null if none matches. For the checks of each step, where a stream would cost more than the search. */
+    public static @Nullable HistoryEvent first(List<HistoryEvent> events, Predicate<HistoryEvent> condition) {
+        for (HistoryEvent event : events) {
+            if (condition.test(event)) {
+                return event;
+            }
+        }
+        return null;
+    }
+
+    public static boolean any(List<HistoryEvent> events, Predicate<HistoryEvent> condition) {
+        return first(events, condition) != null;
     }
 }

@@ -29,7 +29,7 @@ record HistoryLimit(long maxBytes, boolean isEmbedded) {
         if (isEmbedded && past.bytesAtCancellation() > 0) {
             return past.bytesAtCancellation() + ROOM_AFTER_CANCELLATION * ofMessage();
         }
-        return isEmbedded && pending.stream().anyMatch(past::isCancelledBy) ? Double.MAX_VALUE : ofMessage();
+        return isEmbedded && Events.any(pending, past::isCancelledBy) ? Double.MAX_VALUE : ofMessage();
     }
 
     boolean isLong(History past) {

@@ -139,10 +139,7 @@ public final class Instance {
     }
 
     static @Nullable HistoryEvent startAmong(List<HistoryEvent> events) {
-        return events.stream()
-                .filter(HistoryEvent::hasExecutionStarted)
-                .findFirst()
-                .orElse(null);
+        return Events.first(events, HistoryEvent::hasExecutionStarted);
     }
 
     /** When a workflow that has not begun may begin; null for at once. */

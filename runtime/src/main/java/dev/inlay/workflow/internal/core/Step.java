@@ -116,12 +116,7 @@ public final class Step {
     }
 
     public static boolean terminates(List<HistoryEvent> pending) {
-        for (HistoryEvent event : pending) {
-            if (event.hasExecutionTerminated()) {
-                return true;
-            }
-        }
-        return false;
+        return Events.any(pending, HistoryEvent::hasExecutionTerminated);
     }
 
     /** After a crash of daprd, the inbox can have the result of a task that the events before it will begin. */
@@ -350,10 +345,12 @@ public final class Step {
             }
         }
         // The SDK for Go sends them in any order.
-        return actions.stream()
-                .sorted(Comparator.comparing(WorkflowAction::hasCompleteWorkflow)
-                        .thenComparing(WorkflowAction::getId))
-                .toList();
+        return actions.size() < 2
+                ? actions
+                : actions.stream()
+                        .sorted(Comparator.comparing(WorkflowAction::hasCompleteWorkflow)
+                                .thenComparing(WorkflowAction::getId))
+                        .toList();
     }
 
     /** Each patch is stored once. */
@@ -459,16 +456,16 @@ public final class Step {
     /** For the inbox as it is now: it can have grown since the step began. */
     public Commit commit() {
         List<HistoryEvent> inbox = instance.inbox();
-        Stream<HistoryEvent> rest = inbox.stream().skip(taken.size());
-        if (ends()) {
-            rest = Stream.empty();
-        } else if (generation != instance.generation()) {
-            rest = rest.filter(event -> Events.resolvedTask(event) == null);
+        List<HistoryEvent> remaining = new ArrayList<>(carried);
+        for (int i = taken.size(); i < inbox.size() && !ends(); i++) {
+            if (generation == instance.generation() || Events.resolvedTask(inbox.get(i)) == null) {
+                remaining.add(inbox.get(i));
+            }
         }
         return new Commit(
                 generation,
                 isBeginningStored ? appended.subList(BEGINNING, appended.size()) : appended,
-                Stream.concat(carried.stream(), rest).toList(),
+                List.copyOf(remaining),
                 customStatus,
                 recentEvents,
                 replaced);

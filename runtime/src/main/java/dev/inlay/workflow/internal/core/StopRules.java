@@ -18,8 +18,9 @@ public final class StopRules {
     /** Whether a commit that the instance does not have yet can stop an attempt. */
     public static boolean mayStop(Instance before, Commit commit) {
         return commit.generation() != before.generation()
-                || commit.appended().stream()
-                        .anyMatch(event -> event.hasExecutionCompleted()
+                || Events.any(
+                        commit.appended(),
+                        event -> event.hasExecutionCompleted()
                                 || event.getWorkflowStarted().getInlayNotes().getStoppedTasksCount() > 0);
     }
 

@@ -55,8 +55,9 @@ public final class Rows {
             return true;
         }
         boolean isStalled = before.history().stall() != null;
-        return commit.appended().stream()
-                .anyMatch(event -> isStalled
+        return Events.any(
+                commit.appended(),
+                event -> isStalled
                         || setsStatus(event)
                         || event.getWorkflowStarted().getInlayNotes().getTagsCount() > 0
                         || (event.getWorkflowStarted().getVersion().hasName()

@@ -125,6 +125,9 @@ final class Branch {
 
     /** Removes from the tree what can no longer be cancelled. */
     void prune() {
+        if (!hasEnded) {
+            return;
+        }
         lineage()
                 .takeWhile(branch -> branch.hasEnded && branch.children.isEmpty() && branch.calls.isEmpty())
                 .forEachOrdered(

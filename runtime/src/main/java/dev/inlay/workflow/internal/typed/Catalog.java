@@ -175,11 +175,14 @@ final class Catalog {
 
     /** @param version as in a history; empty for the highest */
     @Nullable WorkflowClass find(String name, String version) {
-        return hosted.getOrDefault(name, Collections.emptyNavigableMap()).descendingMap().values().stream()
-                .map(Hosted::type)
-                .filter(type -> version.isEmpty() || version.equals(Integer.toString(type.version())))
-                .findFirst()
-                .orElse(null);
+        for (Hosted each : hosted.getOrDefault(name, Collections.emptyNavigableMap())
+                .descendingMap()
+                .values()) {
+            if (version.isEmpty() || version.equals(Integer.toString(each.type().version()))) {
+                return each.type();
+            }
+        }
+        return null;
     }
 
     /** Throws what the constructor throws. */

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowAction;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
+import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.WorkflowTask;
@@ -82,7 +83,7 @@ final class Execution implements Interpreter.Engine {
         return !isStopped()
                 && past.size() >= end
                 && past.get(end - 1) == lastAdded.get(lastAdded.size() - 1)
-                && past.subList(end, past.size()).stream().noneMatch(HistoryEvent::hasWorkflowStarted);
+                && !Events.any(past.subList(end, past.size()), HistoryEvent::hasWorkflowStarted);
     }
 
     /** Reads the workflow task at once, and runs the code when the result is subscribed to. */

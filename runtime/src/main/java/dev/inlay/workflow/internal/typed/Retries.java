@@ -51,10 +51,12 @@ final class Retries {
 
     /** Why the workflow is shown as stalled, although it goes on; null if it is not. */
     @Nullable String stall() {
-        return stalled.stream()
-                .map(ActivityCall::stall)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
+        return stalled.isEmpty()
+                ? null
+                : stalled.stream()
+                        .map(ActivityCall::stall)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
     }
 }

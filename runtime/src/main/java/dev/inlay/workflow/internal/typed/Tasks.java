@@ -84,13 +84,15 @@ final class Tasks {
 
     /** Whether the next event will probably come soon. */
     boolean isBusy() {
-        return branches.calls().stream()
-                        .anyMatch(call -> call.work() instanceof ActivityCall activity && !activity.isInBackoff())
-                || branches.calls().stream()
-                        .filter(call -> call.work() instanceof ChildCall)
-                        .skip(1)
-                        .findAny()
-                        .isPresent();
+        int children = 0;
+        for (OpenCall call : branches.calls()) {
+            if (call.work() instanceof ActivityCall activity && !activity.isInBackoff()) {
+                return true;
+            } else if (call.work() instanceof ChildCall && ++children > 1) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Why the workflow is shown as stalled, although it goes on; null if it is not. */

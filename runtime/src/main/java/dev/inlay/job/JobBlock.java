@@ -64,6 +64,7 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
                         declared,
                         handlers,
                         new DefaultJobChanges(typed, context.time()),
+                        new DefaultJobInspection(handlers, declared),
                         new FailedTriggerClient(scheduler)));
     }
 

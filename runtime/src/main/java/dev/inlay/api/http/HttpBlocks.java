@@ -27,6 +27,7 @@ final class HttpBlocks {
                 new FailedTriggerEndpoints(backend),
                 new WorkflowEndpoints(backend),
                 new WorkflowSearchEndpoints(backend),
+                new WorkflowQueueEndpoints(backend),
                 new WorkflowAdminEndpoints(backend),
                 new ConversationEndpoints(backend));
     }

@@ -1,19 +1,21 @@
 package dev.inlay.api.http;
 
+import static dev.inlay.api.http.JobControlResponses.list;
+import static dev.inlay.api.http.JobControlResponses.object;
+import static dev.inlay.api.http.JobControlResponses.runs;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.inlay.api.ApiBackend;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.job.JobClient;
-import dev.inlay.job.JobMethodStatus;
-import dev.inlay.job.JobRun;
-import dev.inlay.job.JobStatus;
+import dev.inlay.job.internal.control.JobInspection;
+import dev.inlay.job.internal.control.JobSearch;
 import dev.inlay.job.internal.control.RunQuery;
 import dev.inlay.message.InvokeResponse;
-import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** An addition to Dapr's API: the methods, pauses and runs of jobs. The routes begin with {@code jobs}, so the same API rules apply. */
@@ -27,10 +29,6 @@ final class JobControlEndpoints implements HttpBlock {
 
     private final ApiBackend backend;
 
-    private interface Writer<T> {
-        void write(JsonGenerator json, T value) throws IOException;
-    }
-
     JobControlEndpoints(ApiBackend backend) {
         this.backend = backend;
     }
@@ -42,12 +40,24 @@ final class JobControlEndpoints implements HttpBlock {
                         "ListJobMethods",
                         "GET",
                         ALL + "/methods",
-                        call -> list("methods", jobs().methods(), JobControlEndpoints::writeMethod)),
+                        call -> list("methods", jobs().methods(), JobControlResponses::writeMethod)),
                 route(
                         "ListPausedJobs",
                         "GET",
                         ALL + "/paused",
                         call -> list("paused", jobs().paused(), JsonGenerator::writeString)),
+                route("SummarizeJobs", "GET", ALL + "/summary", this::summarize),
+                route("SearchJobs", "GET", ALL + "/search", this::search),
+                route(
+                        "ListRunningJobs",
+                        "GET",
+                        ALL + "/running",
+                        call -> runs(inspection().running(limit(call)))),
+                route(
+                        "CancelJobRun",
+                        "POST",
+                        ALL + "/running/{id}/cancel",
+                        call -> found(inspection().cancelRun(call.parameter("id")))),
                 route("GetJobStatus", "GET", ONE + "/status", this::status),
                 route("ListJobRuns", "GET", ONE + "/runs", call -> runs(jobs().runs(name(call), limit(call)))),
                 route(
@@ -79,17 +89,20 @@ final class JobControlEndpoints implements HttpBlock {
     }
 
     private static int limit(Call call) {
+        return limit(call, RunQuery.MAX_LIMIT);
+    }
+
+    private static int limit(Call call, int max) {
         int limit = call.limit(DEFAULT_LIMIT);
-        if (limit > RunQuery.MAX_LIMIT) {
-            throw InlayException.of(
-                    CommonError.BAD_REQUEST, "limit is " + limit + " (expected: at most " + RunQuery.MAX_LIMIT + ")");
+        if (limit > max) {
+            throw InlayException.of(CommonError.BAD_REQUEST, "limit is " + limit + " (expected: at most " + max + ")");
         }
         return limit;
     }
 
     private Mono<InvokeResponse> status(Call call) {
         return jobs().status(name(call))
-                .map(status -> object(status, JobControlEndpoints::writeStatus))
+                .map(status -> object(status, JobControlResponses::writeStatus))
                 .defaultIfEmpty(Responses.NO_CONTENT);
     }
 
@@ -97,82 +110,37 @@ final class JobControlEndpoints implements HttpBlock {
         return change.map(result -> object(result, (json, found) -> json.writeBooleanField("found", found)));
     }
 
-    private static Mono<InvokeResponse> runs(Flux<JobRun> runs) {
-        return list("runs", runs, JobControlEndpoints::writeRun);
+    private JobInspection inspection() {
+        return backend.client(JobInspection.class);
     }
 
-    private static <T> Mono<InvokeResponse> list(String field, Flux<T> elements, Writer<T> writer) {
-        return elements.collectList()
-                .map(found -> object(found, (json, all) -> {
-                    json.writeArrayFieldStart(field);
-                    for (T element : all) {
-                        writer.write(json, element);
-                    }
-                    json.writeEndArray();
-                }));
+    private Mono<InvokeResponse> summarize(Call call) {
+        String method = text(call, "method");
+        return list(
+                "methods",
+                method.isEmpty()
+                        ? inspection().summaries()
+                        : inspection().summary(method).flux(),
+                JobControlResponses::writeSummary);
     }
 
-    private static <T> InvokeResponse object(T value, Writer<T> fields) {
-        return Responses.json(200, Json.write(json -> {
-            json.writeStartObject();
-            fields.write(json, value);
-            json.writeEndObject();
-        }));
+    private Mono<InvokeResponse> search(Call call) {
+        JobSearch.Kind kind =
+                switch (text(call, "kind")) {
+                    case "" -> JobSearch.Kind.ALL;
+                    case "named" -> JobSearch.Kind.NAMED;
+                    case "recurring" -> JobSearch.Kind.RECURRING;
+                    default ->
+                        throw InlayException.of(
+                                CommonError.BAD_REQUEST, "kind is unknown (expected: named, recurring or none)");
+                };
+        return inspection()
+                .search(new JobSearch(
+                        kind, text(call, "prefix"), text(call, "pageToken"), limit(call, JobSearch.MAX_LIMIT)))
+                .map(page -> object(page, JobControlResponses::writePage));
     }
 
-    private static void writeStatus(JsonGenerator json, JobStatus status) throws IOException {
-        json.writeStringField("name", status.name());
-        json.writeStringField("method", status.method());
-        json.writeStringField("state", status.state().name());
-        json.writeStringField("nextTime", status.nextTime().toString());
-        json.writeNumberField("failedAttempts", status.failedAttempts());
-    }
-
-    private static void writeMethod(JsonGenerator json, JobMethodStatus method) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", method.name());
-        json.writeBooleanField("paused", method.paused());
-        json.writeNumberField("backlog", method.backlog());
-        json.writeNumberField("running", method.running());
-        if (method.lastSuccess() != null) {
-            json.writeStringField("lastSuccessTime", method.lastSuccess().toString());
-        }
-        json.writeEndObject();
-    }
-
-    private static void writeRun(JsonGenerator json, JobRun run) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("id", run.id());
-        json.writeStringField("job", run.job());
-        json.writeStringField("method", run.method());
-        json.writeStringField("state", run.state().name());
-        json.writeNumberField("attempt", run.attempt());
-        json.writeStringField("dueTime", run.due().toString());
-        json.writeStringField("startTime", run.started().toString());
-        json.writeNumberField("durationMillis", run.duration().toMillis());
-        json.writeStringField("instance", run.instance());
-        JobRun.Progress progress = run.progress();
-        if (progress != null) {
-            json.writeObjectFieldStart("progress");
-            json.writeNumberField("done", progress.done());
-            json.writeNumberField("total", progress.total());
-            json.writeStringField("message", progress.message());
-            json.writeEndObject();
-        }
-        if (run.failure() != null) {
-            json.writeStringField("failure", run.failure());
-        }
-        if (!run.log().isEmpty()) {
-            json.writeArrayFieldStart("log");
-            for (JobRun.LogLine line : run.log()) {
-                json.writeStartObject();
-                json.writeStringField("time", line.time().toString());
-                json.writeStringField("level", line.level().name());
-                json.writeStringField("message", line.message());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        }
-        json.writeEndObject();
+    private static String text(Call call, String parameter) {
+        return Objects.requireNonNullElse(call.query(parameter), "");
     }
 }

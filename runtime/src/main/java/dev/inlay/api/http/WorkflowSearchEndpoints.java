@@ -53,19 +53,24 @@ final class WorkflowSearchEndpoints implements HttpBlock {
                 time(call, "createdBefore"),
                 call.limit(WorkflowQuery.DEFAULT_LIMIT),
                 optional(call, "pageToken"));
-        return search().find(query)
-                .map(page -> Responses.json(200, Json.write(json -> {
-                    json.writeStartObject();
-                    json.writeArrayFieldStart("instances");
-                    for (WorkflowRow row : page.items()) {
-                        write(json, row);
-                    }
-                    json.writeEndArray();
-                    if (page.nextToken() != null) {
-                        json.writeStringField("nextPageToken", page.nextToken());
-                    }
-                    json.writeEndObject();
-                })));
+        Mono<WorkflowSearch.Page<WorkflowRow>> found = "true".equals(call.query("indexOnly"))
+                ? search().findInIndex(query)
+                        .switchIfEmpty(Mono.error(() -> new InlayException(
+                                CommonError.API_UNIMPLEMENTED,
+                                "the state store has no index of workflows, so a search would scan it")))
+                : search().find(query);
+        return found.map(page -> Responses.json(200, Json.write(json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("instances");
+            for (WorkflowRow row : page.items()) {
+                write(json, row);
+            }
+            json.writeEndArray();
+            if (page.nextToken() != null) {
+                json.writeStringField("nextPageToken", page.nextToken());
+            }
+            json.writeEndObject();
+        })));
     }
 
     private static @Nullable String optional(Call call, String name) {

@@ -283,4 +283,9 @@ public final class DeclaredJobs {
     private static JobKey key(String name) {
         return new JobKey(JobTarget.APPLICATION, name);
     }
+
+    /** Whether the code of this instance declares the schedule of a job, which is therefore restored after a deletion. */
+    public boolean hasSchedule(String name) {
+        return own.containsKey(name);
+    }
 }

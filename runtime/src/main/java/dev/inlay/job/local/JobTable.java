@@ -201,4 +201,9 @@ final class JobTable {
         parked.values().removeIf(Set::isEmpty);
         return List.copyOf(parked.keySet());
     }
+
+    @Nullable Instant oldestParked(String target) {
+        NavigableSet<Entry> queue = parked.getOrDefault(target, Collections.emptyNavigableSet());
+        return queue.isEmpty() ? null : queue.first().at();
+    }
 }

@@ -382,6 +382,11 @@ final class LocalJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Backlog> backlog(String target, int limit) {
+        return locked(() -> new Backlog(Math.min(limit, table.countParked(target)), table.oldestParked(target)));
+    }
+
+    @Override
     public Mono<Long> countParked(String target) {
         return locked(() -> table.countParked(target));
     }

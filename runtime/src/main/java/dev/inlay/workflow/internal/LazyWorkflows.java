@@ -11,10 +11,12 @@ import dev.inlay.internal.call.StoredContext;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The workflows of one runtime. Thread-safe. */
@@ -29,6 +31,7 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     private volatile boolean requiresSigning;
     private volatile @Nullable StoredContext stored;
     private volatile Function<Run, @Nullable QueueRoute> queueRoutes = run -> null;
+    private volatile List<QueueStatus.Definition> queues = List.of();
 
     LazyWorkflows(BlockContext context, WorkflowSettings settings) {
         this.context = context;
@@ -96,6 +99,17 @@ public final class LazyWorkflows implements BlockInstance<WorkflowBlock.Manifest
     /** Says which queue a workflow has. An outbox can send starts before the engine has its worker. */
     public void setQueueRoutes(Function<Run, @Nullable QueueRoute> routes) {
         queueRoutes = routes;
+    }
+
+    public void setQueues(List<QueueStatus.Definition> configured) {
+        queues = configured;
+    }
+
+    /** The configured queues, by name. Without queues, it does not create the engine. */
+    public Flux<QueueStatus> queues() {
+        return Flux.fromIterable(queues)
+                .sort(Comparator.comparing(QueueStatus.Definition::name))
+                .concatMap(queue -> engine().queues().status(queue));
     }
 
     public StoredContext storedContext() {

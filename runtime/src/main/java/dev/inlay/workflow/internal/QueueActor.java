@@ -205,7 +205,7 @@ final class QueueActor {
                 .then();
     }
 
-    private Mono<QueueState> load() {
+    Mono<QueueState> load() {
         QueueState known = stored;
         return known != null
                 ? Mono.just(known)

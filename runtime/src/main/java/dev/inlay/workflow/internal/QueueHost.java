@@ -46,6 +46,7 @@ final class QueueHost implements ActorHost {
                     queue.enter(parse(request)).map(holds -> Protocol.response(new byte[holds ? 1 : 0]));
                 case Queues.LEAVE -> Protocol.acknowledge(queue.leave(parse(request)));
                 case Queues.ADVANCE -> Protocol.acknowledge(queue.advance());
+                case Queues.READ -> queue.load().map(state -> Protocol.response(state.toByteArray()));
                 case Queues.RESERVE ->
                     queue.reserve(Protocol.parse(ReservationRequest.parser(), request)
                                     .getPlacesList())

@@ -5,10 +5,12 @@ import dev.inlay.actor.ActorKey;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.QueueRequest;
+import dev.inlay.protocol.internal.workflow.QueueState;
 import dev.inlay.protocol.internal.workflow.ReservationRequest;
 import dev.inlay.protocol.internal.workflow.Ticket;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.QueueWaiters;
 import dev.inlay.workflow.internal.core.Run;
 import java.util.List;
 import java.util.function.Function;
@@ -28,8 +30,12 @@ public final class Queues {
     /** Admits those whose time has come. */
     static final String ADVANCE = "AdvanceQueue";
 
+    static final String READ = "ReadQueue";
+
     static final String RESERVE = "ReservePlaces";
     static final String CANCEL_RESERVATION = "CancelReservation";
+
+    private static final int MAX_STATE = 4 << 20;
 
     private final Function<Run, @Nullable QueueRoute> routes;
     private final ActorTypes types;
@@ -119,5 +125,26 @@ public final class Queues {
 
     private Mono<InvokeResponse> attempt(String queueId, String method, Message request) {
         return messenger.call(new ActorKey(types.queues(), queueId), method, MessageHeaders.empty(), request);
+    }
+
+    Mono<QueueStatus> status(QueueStatus.Definition queue) {
+        QueueRoute.Gate shared = queue.shared();
+        if (shared == null) {
+            return Mono.just(new QueueStatus(queue, null));
+        }
+        return attempt(shared.id(), READ, QueueRequest.getDefaultInstance())
+                .flatMap(response -> response.body().toBytes(MAX_STATE))
+                .defaultIfEmpty(new byte[0])
+                .map(reply -> Protocol.parse(QueueState.parser(), reply))
+                .map(state -> new QueueStatus(
+                        queue,
+                        new QueueStatus.Load(
+                                state.getHoldersList().stream()
+                                        .filter(holder ->
+                                                shared.concurrency() > 0 && !QueueWaiters.isPlaceholder(holder))
+                                        .map(Ticket::getInstanceId)
+                                        .toList(),
+                                state.getTail() - state.getHead())))
+                .onErrorReturn(error -> PeerFailures.lacksMethod(READ, error), new QueueStatus(queue, null));
     }
 }

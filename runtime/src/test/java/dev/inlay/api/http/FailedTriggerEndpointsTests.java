@@ -137,6 +137,8 @@ class FailedTriggerEndpointsTests {
         assertThat(call(HttpMethod.POST, job + "/pause")).contains("could not pause the job", "no job or job method");
         jobs.schedule(name, JobOptions.after(Duration.ofDays(1)));
         assertThat(call(HttpMethod.GET, job)).contains("dueTime");
+        assertThat(call(HttpMethod.GET, job.replace("jobs/", "jobs/-/search?prefix=")))
+                .contains("SCHEDULED");
 
         assertThat(call(HttpMethod.POST, job + "/pause")).isEmpty();
         assertThat(jobs.paused()).containsExactly(name);
@@ -152,5 +154,31 @@ class FailedTriggerEndpointsTests {
         assertThat(call(HttpMethod.POST, job + "/cancel")).isEqualTo("{\"found\":true}");
         assertThat(call(HttpMethod.POST, job + "/cancel")).isEqualTo("{\"found\":false}");
         assertThat(call(HttpMethod.GET, job + "/status")).isEmpty();
+    }
+
+    @Test
+    void aSearchForRecurringJobsReadsALimitedRangeAndContinuesAfterIt() {
+        BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
+        for (int i = 1000; i < 2100; i++) {
+            jobs.schedule("once-" + i, JobOptions.after(Duration.ofDays(1)));
+        }
+        jobs.schedule("yearly", JobOptions.cron("@yearly"));
+
+        assertThat(call(HttpMethod.GET, "jobs/-/search?kind=recurring"))
+                .isEqualTo("{\"jobs\":[],\"nextPageToken\":\"once-2000\"}");
+        assertThat(call(HttpMethod.GET, "jobs/-/search?kind=recurring&pageToken=once-2000"))
+                .contains("\"schedule\":\"@yearly\"")
+                .doesNotContain("nextPageToken");
+        assertThat(call(HttpMethod.GET, "jobs/-/search?kind=all")).contains("ERR_BAD_REQUEST", "named, recurring");
+        assertThat(call(HttpMethod.GET, "jobs/-/search?limit=101")).contains("ERR_BAD_REQUEST", "at most 100");
+    }
+
+    @Test
+    void theSummaryHasTheRunsOfRoutesWithoutTheirFailures() {
+        assertThat(call(HttpMethod.GET, "jobs/-/summary"))
+                .contains("\"name\":\"(other)\"", "\"state\":\"FAILED\"")
+                .doesNotContain("status 500");
+        assertThat(call(HttpMethod.GET, "jobs/-/summary?method=none")).isEqualTo("{\"methods\":[]}");
+        assertThat(call(HttpMethod.GET, "jobs/-/running")).isEqualTo("{\"runs\":[]}");
     }
 }

@@ -315,6 +315,14 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Backlog> backlog(String target, int limit) {
+        return script.call("count", QueueNames.parked(target)).map(reply -> {
+            long count = reply.number();
+            return new Backlog(Math.min(limit, count), count == 0 ? null : JobEncoding.time(reply.text()));
+        });
+    }
+
+    @Override
     public Mono<Long> countParked(String target) {
         return script.call("count", QueueNames.parked(target)).map(ScriptReply::number);
     }

@@ -282,9 +282,11 @@ function operations.parkedTargets()
   for _, queue in ipairs(queuesOf(PARKED_FOR_METHOD)) do add(queue:sub(#PARKED_FOR_METHOD + 1)) end
 end
 
+-- The result ends with the time of the first one, or ''.
 function operations.count(queue)
   local range = queued(queue)
   add(redis.call('ZLEXCOUNT', queues, range.from, range.to))
+  add((first(queues, range.from, range.to, 1)[1] or ''):sub(#queue + 2, #queue + 17))
 end
 
 function operations.park(key, identity, queue)

@@ -352,6 +352,19 @@ public final class InMemoryJobs {
         }
 
         @Override
+        public Mono<Backlog> backlog(String target, int limit) {
+            return call(() -> {
+                List<Instant> due = rows.values().stream()
+                        .filter(row -> row.queue().equals(TARGET + target))
+                        .map(Row::dueAt)
+                        .sorted()
+                        .limit(limit)
+                        .toList();
+                return new Backlog(due.size(), due.isEmpty() ? null : due.get(0));
+            });
+        }
+
+        @Override
         public Mono<Long> countParked(String target) {
             return call(() -> (long) queue(TARGET + target).size());
         }

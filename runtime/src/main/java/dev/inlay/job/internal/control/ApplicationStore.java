@@ -39,11 +39,22 @@ public record ApplicationStore(
 
     /** The key of a document. */
     String key(String prefix, String name) {
+        checkName(name);
+        return prefix + target + name;
+    }
+
+    /** What the keys of all jobs begin with. */
+    String keyPrefix() {
+        // No job has the empty name, so there is no key for it.
+        String key = keyOf.apply("x");
+        return key.substring(0, key.length() - 1);
+    }
+
+    static void checkName(String name) {
         if (name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
                     "the name is invalid (expected: at most " + MAX_NAME + " characters, and no control character)");
         }
-        return prefix + target + name;
     }
 
     KeyRange all(String prefix) {

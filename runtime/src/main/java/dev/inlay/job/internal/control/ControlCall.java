@@ -21,6 +21,8 @@ public record ControlCall<Q, A>(
             new ControlCall<>("RunNow", String.class, Boolean.class, JobCommands::runNow);
     public static final ControlCall<CancelRequest, Boolean> CANCEL =
             new ControlCall<>("Cancel", CancelRequest.class, Boolean.class, JobCommands::cancel);
+    public static final ControlCall<String, Boolean> CANCEL_RUN =
+            new ControlCall<>("CancelRun", String.class, Boolean.class, JobCommands::cancelRun);
     public static final ControlCall<TriggerRef, Boolean> MAY_START =
             new ControlCall<>("MayStart", TriggerRef.class, Boolean.class, JobCommands::mayStart);
     public static final ControlCall<StartRate, StartRate.Grant> TAKE_STARTS =
@@ -34,8 +36,29 @@ public record ControlCall<Q, A>(
     public static final ControlCall<RunQuery, JobRun[]> RUNS =
             new ControlCall<>("Runs", RunQuery.class, JobRun[].class, JobQueries::runs);
 
+    public static final ControlCall<Integer, JobRun[]> RUNNING =
+            new ControlCall<>("Running", Integer.class, JobRun[].class, JobQueries::running);
+    public static final ControlCall<MethodSummary.Query, MethodSummary> SUMMARY =
+            new ControlCall<>("Summary", MethodSummary.Query.class, MethodSummary.class, MethodSummary::read);
+    public static final ControlCall<JobSearch, JobSearch.Page> SEARCH = new ControlCall<>(
+            "Search", JobSearch.class, JobSearch.Page.class, (store, search) -> search.execute(store));
+
     public static final List<ControlCall<?, ?>> ALL = List.of(
-            PAUSE, RESUME, PAUSED, RUN_NOW, CANCEL, MAY_START, TAKE_STARTS, REPORT, STATUS, METHOD_STATUS, RUNS);
+            PAUSE,
+            RESUME,
+            PAUSED,
+            RUN_NOW,
+            CANCEL,
+            CANCEL_RUN,
+            MAY_START,
+            TAKE_STARTS,
+            REPORT,
+            STATUS,
+            METHOD_STATUS,
+            RUNS,
+            RUNNING,
+            SUMMARY,
+            SEARCH);
 
     public Mono<A> execute(ApplicationStore store, Q request) {
         return Mono.defer(() -> operation.apply(store, request));

@@ -43,6 +43,15 @@ final class JobCommands {
                 .reduce(false, Boolean::logicalOr);
     }
 
+    /** Stops one attempt, and leaves alone a job that has got the same name since. Returns false if the attempt has ended. */
+    static Mono<Boolean> cancelRun(ApplicationStore store, String runId) {
+        return RunningJobs.alive(store)
+                .concatMapIterable(reported -> reported.active().running().entrySet())
+                .filter(run -> run.getValue().id().equals(runId))
+                .concatMap(run -> RunningJobs.stop(store, run.getKey(), STOP_OF_RUN))
+                .reduce(false, Boolean::logicalOr);
+    }
+
     private static Mono<Boolean> cancelStored(ApplicationStore store, QueuedJob job, CancelRequest request) {
         Trigger trigger = job.trigger();
         Mono<Boolean> stop = RunningJobs.stop(

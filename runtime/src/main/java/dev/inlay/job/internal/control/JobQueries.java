@@ -1,14 +1,12 @@
 package dev.inlay.job.internal.control;
 
-import dev.inlay.internal.schedule.Progress;
-import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.JobMethodStatus;
 import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
-import dev.inlay.job.internal.store.QueuedJob;
 import dev.inlay.job.internal.trigger.JobKeys;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import reactor.core.publisher.Flux;
@@ -30,23 +28,10 @@ final class JobQueries {
                         PausedNames.has(store, name, query.method()),
                         RunningJobs.triggersOf(store, name).count(),
                         (isPaused, running) -> {
-                            Progress progress = job.trigger().progress();
-                            boolean isDue = job.place() != QueuedJob.Place.SCHEDULED
-                                    || !job.at().isAfter(store.time().now());
-                            JobStatus.State waiting = isPaused
-                                    ? JobStatus.State.PAUSED
-                                    : isDue ? JobStatus.State.DUE : JobStatus.State.SCHEDULED;
-                            boolean isRunning = running > 0 && job.place() == QueuedJob.Place.CLAIMED;
+                            JobEntry entry = JobEntry.of(
+                                    job, isPaused, running > 0, store.time().now());
                             return new JobStatus(
-                                    name,
-                                    query.method(),
-                                    isRunning ? JobStatus.State.RUNNING : waiting,
-                                    isPaused
-                                                    && (progress.failures() == 0
-                                                            || job.at().equals(TriggerRule.NEVER))
-                                            ? progress.due()
-                                            : job.at(),
-                                    progress.failures());
+                                    name, query.method(), entry.state(), entry.nextTime(), entry.failedAttempts());
                         }));
     }
 
@@ -109,5 +94,32 @@ final class JobQueries {
                 .takeWhile(run -> text.addAndGet(RunSizes.ofOutput(run)) <= MAX_OUTPUT)
                 .collectList()
                 .map(runs -> runs.toArray(JobRun[]::new));
+    }
+
+    /** The runs in progress of all methods, without their logs, the oldest first. */
+    static Mono<JobRun[]> running(ApplicationStore store, int limit) {
+        return RunningJobs.alive(store)
+                .concatMapIterable(reported -> reported.runs(store.time().now()))
+                .map(JobQueries::withoutOutput)
+                .sort(Comparator.comparing(JobRun::started))
+                .take(Math.max(0, Math.min(limit, RunQuery.MAX_LIMIT)))
+                .collectList()
+                .map(runs -> runs.toArray(JobRun[]::new));
+    }
+
+    static JobRun withoutOutput(JobRun run) {
+        return new JobRun(
+                run.id(),
+                run.job(),
+                run.method(),
+                run.state(),
+                run.attempt(),
+                run.due(),
+                run.started(),
+                run.duration(),
+                run.instance(),
+                run.progress(),
+                null,
+                List.of());
     }
 }

@@ -30,6 +30,9 @@ final class RunHistory {
     private static final int SEGMENTS_PER_READ = 8;
     private static final int OFFSET_DIGITS = 16;
 
+    /** So many runs are mostly within the two newest segments. */
+    private static final int FEW_RUNS = 20;
+
     private RunHistory() {}
 
     static boolean isFailure(JobRun run) {
@@ -123,7 +126,9 @@ final class RunHistory {
         String mark = job == null ? "" : SchedulerDocuments.encode(job);
         Instant oldest = store.time().now().minus(query.maxAge());
         return store.documents()
-                .scan(KeyRange.of(log(store, query.method(), ofFailures)), SEGMENTS_PER_READ)
+                .scan(
+                        KeyRange.of(log(store, query.method(), ofFailures)),
+                        job == null && query.limit() <= FEW_RUNS ? 2 : SEGMENTS_PER_READ)
                 .concatMap(
                         segment -> {
                             List<String> lines = new ArrayList<>(segment.content()

@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.run;
 
+import dev.inlay.error.ErrorMessages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +18,9 @@ final class FailureText {
 
     /** A chain of causes can be circular. */
     private static final int MAX_SEARCHED = 100;
+
+    /** Leaves half of the reason of a failed trigger for the root cause. */
+    private static final int MAX_WRAPPER = 150;
 
     private FailureText() {}
 
@@ -44,5 +48,20 @@ final class FailureText {
         return text.length() <= max
                 ? text
                 : text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max) + "…";
+    }
+
+    /** The type and the message of an exception, and those of its root cause unless the message repeats them. */
+    static String summary(Throwable failure) {
+        Throwable root = ErrorMessages.rootCause(failure);
+        String outer = typeAndMessage(failure);
+        String inner = typeAndMessage(root);
+        String shortened = shorten(outer, MAX_WRAPPER);
+        return outer.equals(inner) || shortened.contains(inner) ? outer : shortened + ", caused by " + inner;
+    }
+
+    private static String typeAndMessage(Throwable failure) {
+        String type = failure.getClass().getSimpleName();
+        String message = ErrorMessages.of(failure);
+        return type.isEmpty() || message.equals(type) ? message : type + ": " + message;
     }
 }

@@ -262,4 +262,14 @@ public final class JobRegistry {
     public boolean isClosed() {
         return isClosed;
     }
+
+    /** The names of the jobs that a method handles, without its patterns. */
+    public List<String> jobNamesOf(String method) {
+        MethodRunner runner = methods.get(method);
+        return runner == null
+                ? List.of()
+                : runner.definition().jobs().stream()
+                        .filter(name -> !name.endsWith("*"))
+                        .toList();
+    }
 }

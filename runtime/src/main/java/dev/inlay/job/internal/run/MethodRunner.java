@@ -1,7 +1,6 @@
 package dev.inlay.job.internal.run;
 
 import dev.inlay.app.JobMessages;
-import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
@@ -146,7 +145,7 @@ public final class MethodRunner {
                 ? failure
                 : new OutcomeException(new Outcome(
                         Outcome.Kind.FAILED,
-                        ErrorMessages.of(failure),
+                        FailureText.summary(failure),
                         definition.policy().after(run.attempt(), failure)));
     }
 

@@ -48,6 +48,7 @@ final class ClaimStatements {
     private final String load;
     private final String park;
     private final String count;
+    private final String backlog;
     private final String end;
     private final String reschedule;
 
@@ -86,6 +87,8 @@ final class ClaimStatements {
         this.load = "select job_key, generation, triggered, failures, data" + ifRegistered + JobRows.QUEUE_FILTER
                 + " and job_key" + inBatch + " and generation" + inBatch;
         this.count = "select count(*) from " + jobs + " where queue = ?";
+        this.backlog = "select count(*), min(due_at) from (select due_at from " + jobs
+                + " where queue = ? and due_at >= ? order by due_at limit ?) oldest";
         this.park = "update " + jobs + " set queue = ?" + JobRows.IN_QUEUE;
         this.end = "delete from " + jobs + JobRows.IN_QUEUE;
         this.reschedule = "update " + jobs + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?"
@@ -201,6 +204,21 @@ final class ClaimStatements {
         return session.query(sql, ifReadable, parameters).stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    JobStore.Backlog backlog(Session session, String target, int limit) throws SQLException {
+        String queue = QueueNames.parked(target);
+        return session.query(
+                        backlog,
+                        row -> {
+                            long found = row.require(0, Long.class);
+                            return new JobStore.Backlog(
+                                    found, found == 0 ? null : Micros.toInstant(row.require(1, Long.class)));
+                        },
+                        scope.stored(queue),
+                        floors.of(queue),
+                        limit)
+                .get(0);
     }
 
     long countParked(Session session, String target) throws SQLException {

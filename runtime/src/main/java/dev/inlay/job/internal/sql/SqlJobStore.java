@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.sql;
 
 import com.google.protobuf.Any;
+import dev.inlay.internal.concurrent.Backlog;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.Database;
@@ -212,6 +213,12 @@ public class SqlJobStore implements JobStore {
     public Mono<Boolean> reschedule(Trigger trigger, Instant due) {
         return floors.lowerAfter(writes.update(claims.reschedule(trigger, due)), JobRows.SCHEDULED, Micros.of(due))
                 .map(changed -> changed > 0);
+    }
+
+    @Override
+    public Mono<Backlog> backlog(String target, int limit) {
+        return database.read(session -> claims.backlog(session, target, limit))
+                .onErrorMap(error -> new StoreException(error, false));
     }
 
     @Override

@@ -150,5 +150,15 @@ public interface JobStore {
     /** How many triggers are parked for a target. */
     Mono<Long> countParked(String target);
 
+    /**
+     * The triggers that are parked for a target.
+     *
+     * @param oldest the due time of the first; null if there is none
+     */
+    record Backlog(long count, @Nullable Instant oldest) {}
+
+    /** Counts at most so many triggers, so that the cost does not grow with the backlog. */
+    Mono<Backlog> backlog(String target, int limit);
+
     DocumentStore documents();
 }

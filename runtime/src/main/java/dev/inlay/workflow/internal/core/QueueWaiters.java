@@ -44,7 +44,7 @@ public final class QueueWaiters {
         return Ticket.newBuilder().setInstanceId(NO_WORKFLOW).setId(ticketId).build();
     }
 
-    static boolean isPlaceholder(Ticket ticket) {
+    public static boolean isPlaceholder(Ticket ticket) {
         return ticket.getInstanceId().equals(NO_WORKFLOW);
     }
 

@@ -67,6 +67,9 @@ public final class BeanWorkflows {
         ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog.codec());
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);
         block.setQueueRoutes(catalog::queueRouteOf);
+        block.setQueues(queues.entrySet().stream()
+                .map(queue -> queue.getValue().definition(queue.getKey()))
+                .toList());
         workflows.forEach(recorder::proxy);
         return new BeanWorker(catalog, executions, activities, new CrashLoops(block.context()), block);
     }

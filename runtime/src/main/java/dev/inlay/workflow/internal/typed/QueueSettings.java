@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.time.Durations;
 import dev.inlay.workflow.StartOptions;
+import dev.inlay.workflow.internal.QueueStatus;
 import dev.inlay.workflow.internal.core.QueueChange;
 import dev.inlay.workflow.internal.core.QueueRoute;
 import java.nio.charset.StandardCharsets;
@@ -80,5 +81,9 @@ public record QueueSettings(int concurrency, int perKey, Duration interval) {
                     "rate is '" + rate + "' (expected: a number and a period, as 10/s, 100/m or 5/15m)");
         }
         return period.dividedBy(Long.parseLong(parts.group(1)));
+    }
+
+    QueueStatus.Definition definition(String queue) {
+        return new QueueStatus.Definition(queue, perKey, route(queue, Map.of()).shared());
     }
 }

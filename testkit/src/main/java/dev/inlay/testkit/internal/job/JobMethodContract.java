@@ -13,6 +13,10 @@ import dev.inlay.job.JobRun;
 import dev.inlay.job.JobStatus;
 import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.HistoryLimits;
+import dev.inlay.job.internal.control.JobEntry;
+import dev.inlay.job.internal.control.JobInspection;
+import dev.inlay.job.internal.control.JobSearch;
+import dev.inlay.job.internal.control.MethodSummary;
 import dev.inlay.job.internal.control.RunReport;
 import dev.inlay.job.internal.run.JobPolicy;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -27,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,6 +133,11 @@ public abstract class JobMethodContract extends SchedulerContract {
         runAnother();
         assertThat(mail()).isEqualTo(new JobMethodStatus("mail", false, 98, 2, null));
         assertThat(jobs.list()).isEmpty();
+        assertThat(summary()).returns(98L, MethodSummary::backlog).returns(2L, MethodSummary::running);
+        assertThat(summary().waitingSince()).isBeforeOrEqualTo(time.now());
+        assertThat(app.client(JobInspection.class).running(10).collectList().block(LIMIT))
+                .extracting(JobRun::method)
+                .containsExactly("mail", "mail");
 
         released.tryEmitEmpty();
         until(() -> jobs.runs("mail", 1000).size() == 100 && mail().running() == 0);
@@ -158,9 +168,13 @@ public abstract class JobMethodContract extends SchedulerContract {
                     && status("mail-1").state() == JobStatus.State.SCHEDULED);
             assertThat(Duration.between(time.now(), status("mail-1").nextTime()).toMinutes())
                     .isBetween(46L * failures, 60L * failures);
+            assertThat(summary().isRetrying()).isTrue();
             assertThat(jobs.runNow("mail-1")).isTrue();
         });
         until(() -> failed().size() == 1);
+        assertThat(failed().get(0).reason())
+                .isEqualTo("IllegalStateException: not sent, caused by IOException: no paper");
+        assertThat(summary().isRetrying()).isFalse();
 
         restart(Duration.ZERO);
         startWith(PLAIN, job -> Mono.empty());
@@ -371,5 +385,76 @@ public abstract class JobMethodContract extends SchedulerContract {
         assertThat(jobs.failedRuns("mail", 5)).extracting(JobRun::state).containsExactly(JobRun.State.LOST);
         runAnother();
         assertThat(jobs.failedRuns("mail", 5)).extracting(JobRun::state).containsExactly(JobRun.State.LOST);
+    }
+
+    private JobSearch.Page search(JobSearch.Kind kind, String prefix, String after, int limit) {
+        return Objects.requireNonNull(app.client(JobInspection.class)
+                .search(new JobSearch(kind, prefix, after, limit))
+                .block(LIMIT));
+    }
+
+    private MethodSummary summary() {
+        return Objects.requireNonNull(
+                app.client(JobInspection.class).summary("mail").block(LIMIT));
+    }
+
+    @Test
+    void aSearchPagesThroughTheNamedJobsAndThenTheTasks() {
+        startWith(PLAIN, job -> Mono.empty());
+        jobs.pause("mail");
+        enqueue(110);
+        List.of("a", "mail-1", "mail-10").forEach(name -> jobs.schedule(name, JobOptions.after(Duration.ofDays(1))));
+        jobs.schedule("z", JobOptions.every(Duration.ofDays(1)));
+
+        JobSearch.Page first = search(JobSearch.Kind.ALL, "", "", 3);
+        JobSearch.Page second = search(JobSearch.Kind.ALL, "", first.next(), 100);
+        JobSearch.Page third = search(JobSearch.Kind.ALL, "", second.next(), 100);
+
+        assertThat(Stream.of(first, second, third)
+                        .flatMap(page -> page.jobs().stream())
+                        .map(JobEntry::name))
+                .startsWith("a", "mail-1", "mail-10", "z")
+                .hasSize(114)
+                .doesNotHaveDuplicates();
+        assertThat(third.next()).isEmpty();
+        assertThat(first.jobs())
+                .extracting(JobEntry::state)
+                .startsWith(JobStatus.State.SCHEDULED, JobStatus.State.PAUSED);
+        assertThat(search(JobSearch.Kind.ALL, "mail-1", "", 5).jobs())
+                .extracting(JobEntry::name)
+                .containsExactly("mail-1", "mail-10");
+        assertThat(search(JobSearch.Kind.ALL, "mail:", "", 5).jobs()).hasSize(5);
+        assertThat(search(JobSearch.Kind.NAMED, "", "", 5).jobs()).hasSize(4);
+        assertThat(search(JobSearch.Kind.RECURRING, "", "", 5).jobs())
+                .extracting(JobEntry::name)
+                .containsExactly("z");
+        assertThatThrownBy(() -> search(JobSearch.Kind.ALL, "a\0", "", 5)).hasMessageContaining("no control character");
+    }
+
+    @Test
+    void cancellingARunEndsItsJobButNotOneThatHasReplacedIt() {
+        JobInspection inspection = app.client(JobInspection.class);
+        startWith(policy(3, Duration.ZERO, 0, null), job -> released.asMono());
+        jobs.schedule("mail-1", NOW);
+        jobs.schedule("mail-2", NOW);
+        until(() -> started.size() == 2);
+        jobs.schedule("mail-2", JobOptions.after(Duration.ofDays(1)));
+
+        assertThat(inspection
+                        .running(10)
+                        .concatMap(run -> inspection.cancelRun(run.id()))
+                        .collectList()
+                        .block(LIMIT))
+                .containsExactly(true, true);
+
+        awaitEnd("mail-1");
+        until(() -> mail().running() == 0);
+        assertThat(jobs.runs("mail", 10))
+                .extracting(JobRun::state)
+                .containsExactly(JobRun.State.CANCELLED, JobRun.State.CANCELLED);
+        assertThat(status("mail-2").state()).isEqualTo(JobStatus.State.SCHEDULED);
+        assertThat(failed()).isEmpty();
+        assertThat(inspection.cancelRun(jobs.runs("mail", 1).get(0).id()).block(LIMIT))
+                .isFalse();
     }
 }

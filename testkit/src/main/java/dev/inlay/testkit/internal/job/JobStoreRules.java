@@ -325,6 +325,9 @@ public abstract class JobStoreRules {
         assertThat(claim(other, 10)).isEmpty();
         assertThat(get(other.parkedTargets())).containsExactly(method);
         assertThat(get(other.countParked(method))).isEqualTo(1);
+        assertThat(get(other.backlog(method, 10)))
+                .isEqualTo(new JobStore.Backlog(1, task.progress().due()));
+        assertThat(get(other.backlog(method + "2", 10))).isEqualTo(new JobStore.Backlog(0, null));
         assertThat(get(other.list(task.target()))).extracting(NamedJob::getName).containsExactly("a", "z");
         assertThat(get(other.find(task.key())).place()).isEqualTo(QueuedJob.Place.PARKED);
         assertThat(get(other.claimParked(method, 10))).extracting(Trigger::key).containsExactly(task.key());

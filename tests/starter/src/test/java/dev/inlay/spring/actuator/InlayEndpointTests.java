@@ -71,6 +71,9 @@ class InlayEndpointTests {
     @CsvSource({
         "GET, /v1.0/metadata, 200",
         "GET, /v1.0-alpha1/jobs, 200",
+        "GET, /v1.0-alpha1/jobs/-/search, 200",
+        "GET, /v1.0-alpha1/workflows/queues, 200",
+        "POST, /v1.0-alpha1/jobs/report, 403",
         "GET, /v1.0/%zz, 400",
         "GET, /v1.0/secrets/vault/password, 403",
         "GET, /v1.0/state/statestore/../../secrets/vault/password, 403",

@@ -2,9 +2,11 @@ package dev.inlay.spring.internal.actuator;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import java.util.Arrays;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -37,14 +39,18 @@ public class InlayEndpointAutoConfiguration {
     @ConditionalOnAvailableEndpoint
     @ConditionalOnProperty("management.endpoint." + InlayDashboardEndpoint.ID + ".access")
     InlayDashboardEndpoint inlayDashboardEndpoint(
-            InlayRuntime runtime, InlayProperties properties, ConfigurableListableBeanFactory beans) {
+            InlayRuntime runtime,
+            InlayProperties properties,
+            ObjectProvider<OutboxLifecycle> outboxes,
+            ConfigurableListableBeanFactory beans) {
         if (!ClassUtils.isPresent("org.springframework.security.web.SecurityFilterChain", beans.getBeanClassLoader())) {
             LoggerFactory.getLogger(InlayDashboardEndpoint.class)
                     .warn(
                             "The endpoint {} shows state and payloads to whoever can reach Actuator, because this application has no Spring Security (cure: add it, or keep management.server.port private)",
                             InlayDashboardEndpoint.ID);
         }
-        return new InlayDashboardEndpoint(runtime, properties.maxBodySize().toBytes(), TimeSource.system());
+        return new InlayDashboardEndpoint(
+                runtime, outboxes.getIfUnique(), properties.maxBodySize().toBytes(), TimeSource.system());
     }
 
     /** An application that has an endpoint with this id keeps it; with two, it would not start. */

@@ -62,12 +62,12 @@ if (main) {
   follow(true);
   pause.hidden = false;
   pause.addEventListener('click', () => {
-    const isPaused = pause.textContent === 'Pause';
-    pause.textContent = isPaused ? 'Continue' : 'Pause';
+    const isPaused = pause.textContent === 'Pause updates';
+    pause.textContent = isPaused ? 'Continue updates' : 'Pause updates';
     follow(!isPaused);
   });
   document.addEventListener('visibilitychange', () => {
-    if (pause.textContent === 'Pause') follow(!document.hidden);
+    if (pause.textContent === 'Pause updates') follow(!document.hidden);
   });
 }
 
@@ -77,14 +77,23 @@ if (scope) {
   scope.addEventListener('change', () => scope.submit());
 }
 
-const pages = { o: '/overview', w: '/workflows', c: '/components', s: '/state', p: '/topics', t: '/traces', l: '/logs' };
+document.addEventListener('change', ({ target }) => {
+  if (target.matches('[data-select-all]')) target.form.querySelectorAll('td.pick input').forEach(box => { box.checked = target.checked; });
+});
+
+document.addEventListener('submit', event => {
+  const question = event.submitter?.dataset.confirm;
+  if (question && !confirm(question)) event.preventDefault();
+});
+
+const pages = { o: '/overview', j: '/jobs', q: '/queues', a: '/actors', w: '/workflows', c: '/components', s: '/state', p: '/topics', t: '/traces', l: '/logs' };
 let isGoing = false; // after g, the next letter names the page
 
 document.addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches('input, textarea, select')) return;
   if (event.key === '/') {
     event.preventDefault();
-    document.querySelector('header input').focus();
+    document.querySelector('input[type=search]')?.focus();
   } else if (isGoing && pages[event.key]) {
     location.href = pages[event.key];
   }

@@ -157,16 +157,16 @@ class DashboardTests {
     @Test
     @Order(Integer.MAX_VALUE)
     void thePictureOfTheReadmeShowsCallsAWorkflowActorsAndTopics() throws Exception {
-        Collage picture = new Collage(1440, 1060);
+        Collage picture = new Collage(1440, 1120);
 
         browser.show(1440, "light");
         openWhenItHas("/overview", ".graph .line:nth-of-type(4)");
-        picture.add(browser, "body", new Rectangle(0, 0, 1440, 325));
+        picture.add(browser, "body", new Rectangle(0, 0, 1440, 385));
 
         browser.show(NAVIGATION_WIDTH + 1440, "light");
         openWhenItHas("/topics", "tbody a");
         assertThat(browser.texts("tbody b")).contains("orders.placed");
-        picture.add(browser, "main", new Rectangle(0, 865, 1440, 195));
+        picture.add(browser, "main", new Rectangle(0, 925, 1440, 195));
 
         browser.show(NAVIGATION_WIDTH + 720, "light");
         for (String customer : List.of("customer-1", "customer-2", "customer-3")) {
@@ -177,7 +177,7 @@ class DashboardTests {
             assertThat(browser.texts(".list a .quiet")).contains("3 active");
             assertThat(browser.texts(".values pre")).contains("120");
         });
-        picture.add(browser, "main", new Rectangle(720, 325, 720, 540));
+        picture.add(browser, "main", new Rectangle(720, 385, 720, 540));
 
         // The first workflow loads the classes of the engine, which would distort the times in the picture.
         for (String order : List.of("order-41", "order-42")) {
@@ -188,7 +188,7 @@ class DashboardTests {
             openWhenItHas(page, ".title .completed");
         }
         assertThat(browser.texts(".steps > details > summary b")).contains("Fulfilment.charge", "Fulfilment.ship");
-        picture.add(browser, "main", new Rectangle(0, 325, 720, 540));
+        picture.add(browser, "main", new Rectangle(0, 385, 720, 540));
 
         picture.write(
                 Boolean.getBoolean("inlay.rewrite")

@@ -22,7 +22,7 @@ final class RefundService {
 
     static final String STARTED = "The refunds have started";
 
-    private static final String SOURCE = "Refunds.java";
+    private static final List<String> SOURCES = List.of("Refunds.java", "Letters.java");
     private static final String PACKAGE = "dev/inlay/samples/order";
 
     private RefundService() {}
@@ -38,7 +38,9 @@ final class RefundService {
                     libraries.add(Files.copy(library, folder.resolve(name)).toString());
                 }
             }
-            compile(folder, libraries);
+            for (String source : SOURCES) {
+                compile(source, folder, libraries);
+            }
             for (Path type : filesIn(folder.resolve(PACKAGE))) {
                 Files.copy(
                         type,
@@ -52,22 +54,33 @@ final class RefundService {
               - appID: returns
                 appDirPath: %s
                 appPort: %d
-                command: ["java", "-XX:TieredStopAtLevel=1", "-jar", "app.jar"]
+                command: ["java", "-XX:TieredStopAtLevel=1", "-jar", "app.jar", "--inlay.workflows.queues.audits.concurrency=1"]
                 env:
                   MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE: health,inlaydashboard
                   MANAGEMENT_ENDPOINT_INLAYDASHBOARD_ACCESS: unrestricted
             """.formatted(folder, port);
     }
 
-    private static void compile(Path folder, List<String> libraries) throws IOException {
-        Path source = folder.resolve(SOURCE);
-        try (InputStream text = Objects.requireNonNull(RefundService.class.getResourceAsStream("/" + SOURCE))) {
+    private static void compile(String name, Path folder, List<String> libraries) throws IOException {
+        Path source = folder.resolve(name);
+        try (InputStream text = Objects.requireNonNull(RefundService.class.getResourceAsStream("/" + name))) {
             Files.copy(text, source);
         }
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         String classPath = String.join(File.pathSeparator, libraries);
         int exitCode = ToolProvider.getSystemJavaCompiler()
-                .run(null, errors, errors, "-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString());
+                .run(
+                        null,
+                        errors,
+                        errors,
+                        "-proc:none",
+                        "-encoding",
+                        "UTF-8",
+                        "-cp",
+                        classPath,
+                        "-d",
+                        folder.toString(),
+                        source.toString());
         assertThat(exitCode).as(errors.toString(StandardCharsets.UTF_8)).isZero();
     }
 

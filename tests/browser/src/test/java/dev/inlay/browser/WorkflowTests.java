@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -213,5 +214,12 @@ class WorkflowTests {
 
         awaitTexts(STATUS, "completed");
         awaitTexts("h1", "retried");
+    }
+
+    @Nested
+    class Jobs extends JobPageCases {
+        Jobs() {
+            super(browser, applicationPort);
+        }
     }
 }

@@ -18,8 +18,8 @@ final class PodTunnels {
     private static final int API_PORT = 3500;
     private static final String FORWARD = "pods/portforward";
 
-    /** More than these are closed, beginning with the one used least recently. */
-    private static final int MAX_OPEN = 20;
+    /** More than these are closed, beginning with the one used least recently. The overview of one namespace uses up to 20. */
+    private static final int MAX_OPEN = 60;
 
     private final KubernetesUser user;
 

@@ -64,7 +64,13 @@ final class ActorPage {
     }
 
     Mono<Model> model(Parameters parameters) {
-        String app = parameters.raw("app");
+        String app = parameters.isSet("app")
+                ? parameters.raw("app")
+                : fleet.states(parameters.viewer()::sees).stream()
+                        .filter(state -> !ApplicationPage.actors(List.of(state)).isEmpty())
+                        .map(state -> state.instance().appId())
+                        .findFirst()
+                        .orElseThrow(() -> new Page.NotFoundException("No application with actors is running here."));
         List<InstanceState> instances = fleet.states(parameters.viewer()::sees).stream()
                 .filter(state -> state.instance().appId().equals(app))
                 .toList();

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.controlplane.dashboard.instance.AppControl;
 import dev.inlay.controlplane.dashboard.instance.Fleet;
 import dev.inlay.controlplane.dashboard.instance.InstanceState;
+import dev.inlay.controlplane.dashboard.instance.RuntimeApiException;
 import dev.inlay.controlplane.dashboard.instance.RuntimeMetadata;
 import dev.inlay.controlplane.dashboard.traffic.Edge;
 import dev.inlay.controlplane.dashboard.traffic.PolicyActivity;
 import dev.inlay.controlplane.dashboard.viewer.Viewer;
 import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.job.internal.DeclaredJobs;
 import dev.inlay.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -26,6 +29,7 @@ import reactor.core.publisher.Mono;
 final class ApplicationPage {
 
     private static final int MAX_FAILED_TRIGGERS = 20;
+    private static final int MAX_JOBS = 10;
 
     private final Fleet fleet;
     private final RuntimeReader runtimes;
@@ -81,7 +85,7 @@ final class ApplicationPage {
         }
         return Mono.zip(
                         ComponentUses.find(runtimes, viewer, instances),
-                        ask(viewer, instances, "/v1.0-alpha1/jobs", this::jobs, List.<ScheduledJob>of()),
+                        readJobs(parameters, instances),
                         ask(
                                 viewer,
                                 instances,
@@ -93,6 +97,28 @@ final class ApplicationPage {
                                 : ask(viewer, instances, "/members", ApplicationPage::members, List.<Member>of()))
                 .map(found ->
                         model(id, all, instances, found.getT1().all(), found.getT2(), found.getT3(), found.getT4()));
+    }
+
+    /** The page shows the first jobs only. Its JSON has all of them, as does the page if the runtime or the scheduler cannot search. */
+    private Mono<List<ScheduledJob>> readJobs(Parameters parameters, List<InstanceState> instances) {
+        Viewer viewer = parameters.viewer();
+        Mono<List<ScheduledJob>> all = ask(viewer, instances, "/v1.0-alpha1/jobs", this::jobs, List.of());
+        if (parameters.text("format").equals("json")) {
+            return all;
+        }
+        return Mono.justOrEmpty(healthiest(instances))
+                .flatMap(state -> runtimes.get(
+                        viewer, state.instance(), "/v1.0-alpha1/jobs/-/search?kind=named&limit=" + MAX_JOBS))
+                .map(this::jobs)
+                .onErrorResume(RuntimeApiException.class, refusal -> all)
+                .onErrorComplete()
+                .defaultIfEmpty(List.of());
+    }
+
+    private static Optional<InstanceState> healthiest(List<InstanceState> instances) {
+        return instances.stream()
+                .filter(state -> state.health() != InstanceState.Health.SILENT)
+                .min(Comparator.comparing(InstanceState::health));
     }
 
     private static Model model(
@@ -146,18 +172,17 @@ final class ApplicationPage {
     /** Asks one instance, because each knows all jobs. Without a scheduler there are none. */
     private <T> Mono<T> ask(
             Viewer viewer, List<InstanceState> instances, String path, Function<JsonNode, T> reader, T none) {
-        InstanceState first = instances.stream()
-                .min(Comparator.comparing(InstanceState::health))
-                .orElse(null);
-        if (first == null || first.health() == InstanceState.Health.SILENT) {
-            return Mono.just(none);
-        }
-        return runtimes.get(viewer, first.instance(), path).map(reader).onErrorReturn(none);
+        return Mono.justOrEmpty(healthiest(instances))
+                .flatMap(state -> runtimes.get(viewer, state.instance(), path))
+                .map(reader)
+                .onErrorComplete()
+                .defaultIfEmpty(none);
     }
 
     private List<ScheduledJob> jobs(JsonNode answer) {
         List<ScheduledJob> jobs = new ArrayList<>();
         answer.path("jobs").forEach(job -> jobs.add(ScheduledJob.read(job, time.now())));
+        jobs.removeIf(job -> job.name().equals(DeclaredJobs.REGISTRY));
         return jobs;
     }
 

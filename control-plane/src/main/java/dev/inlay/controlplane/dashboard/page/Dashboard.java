@@ -23,7 +23,12 @@ public final class Dashboard {
                 .registerModule(new JavaTimeModule())
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
         RuntimeReader runtimes = new RuntimeReader(api, json);
-        OverviewPage overview = new OverviewPage(fleet, time);
+        ApplicationApi applications = new ApplicationApi(fleet, api, json);
+        ZoneId zone = ZoneId.systemDefault();
+        Texts texts = new Texts(zone, time);
+        WorkCheckCache work = new WorkCheckCache(
+                (viewer, app) -> new WorkChecks(applications, texts, viewer, app, time.now()).run(), time);
+        OverviewPage overview = new OverviewPage(fleet, work, time);
         ApplicationPage application = new ApplicationPage(fleet, runtimes, time);
         TracePages tracePages = new TracePages(traces);
         LogPage logPage = new LogPage(fleet);
@@ -32,13 +37,9 @@ public final class Dashboard {
         ActorPage actors = new ActorPage(fleet, runtimes);
         ComponentPages components = new ComponentPages(fleet, runtimes);
         TopicPage topics = new TopicPage(fleet, runtimes);
-        ZoneId zone = ZoneId.systemDefault();
-        WorkflowApi workflows = new WorkflowApi(fleet, api, json);
+        WorkflowApi workflows = new WorkflowApi(applications);
         List<Page> pages = List.of(
-                new Page(
-                        "/overview",
-                        "overview",
-                        parameters -> Mono.fromSupplier(() -> overview.model(parameters.viewer()))),
+                new Page("/overview", "overview", parameters -> overview.model(parameters.viewer())),
                 new Page("/applications/{id}", "application", application::model),
                 new Page(
                         "/applications",
@@ -53,6 +54,10 @@ public final class Dashboard {
                         .switchIfEmpty(Mono.error(
                                 () -> new Page.NotFoundException("There is a control plane on Kubernetes only.")))),
                 new Page("/search", "search", parameters -> Mono.fromSupplier(() -> search.model(parameters))),
+                new Page(JobListPage.PATH, "jobs", new JobListPage(applications)::model),
+                new Page(JobPage.PATH, "job", new JobPage(applications, time)::model),
+                new Page(JobRunPage.PATH, "job-run", new JobRunPage(applications)::model),
+                new Page(QueuePage.PATH, "queues", new QueuePage(applications)::model),
                 new Page("/state", "state", state::model),
                 new Page(TopicPage.PATH, "topics", parameters -> topics.model(parameters.viewer())),
                 new Page(WorkflowListPage.PATH, "workflows", new WorkflowListPage(workflows, time, zone)::model),
@@ -71,8 +76,9 @@ public final class Dashboard {
                         new Form(TopicPage.PATH, "topics", topics::change),
                         new Form(FailedTriggerForm.PATH, "message", new FailedTriggerForm(fleet, runtimes)::submit),
                         new Form(WorkflowPage.PATH, "message", new WorkflowForm(workflows, json)::submit),
+                        new Form(JobListPage.PATH, "message", new JobForm(applications)::submit),
                         new Form(ControlForm.PATH, "message", ControlForm::submit)),
-                new Templates(json, new Texts(zone)),
+                new Templates(json, texts, new Menu(fleet, api)::entries),
                 access,
                 json,
                 time);

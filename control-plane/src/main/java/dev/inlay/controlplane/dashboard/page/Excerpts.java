@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.dashboard.page;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 
 /** Truncates what workflows have stored, so that the size of a page has a limit. */
@@ -29,5 +30,13 @@ final class Excerpts {
 
     private static String beginning(String text, int length) {
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
+    }
+
+    static String ofArguments(JsonNode data) {
+        String text = data.toPrettyString();
+        return text.length() <= MAX_PAYLOAD
+                ? text
+                : String.format(
+                        Locale.ROOT, "%s\n… cut: %,d characters in all.", beginning(text, MAX_PAYLOAD), text.length());
     }
 }

@@ -32,7 +32,7 @@ record FailedTriggerForm(Fleet fleet, RuntimeReader runtimes) {
                         action.equals("retry") ? HttpMethod.POST : HttpMethod.DELETE,
                         form.viewer(),
                         state.instance(),
-                        FailedTriggers.PATH + (id.isEmpty() ? "" : "/" + Links.encode(id))))
+                        FailedTriggers.PATH + (id.isEmpty() ? "" : "/" + Links.segment(id))))
                 .<Object>map(answer -> {
                     LOG.info(
                             "{} asked on the dashboard to {} {} failed triggers of {}",

@@ -22,4 +22,12 @@ final class Links {
     static String encode(String segment) {
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
+
+    /** Encodes a segment of a route, and refuses one that would lead to another route. */
+    static String segment(String text) {
+        if (text.isEmpty() || text.equals(".") || text.equals("..")) {
+            throw new IllegalArgumentException("The id or name is missing (expected: a text other than . and ..).");
+        }
+        return encode(text);
+    }
 }

@@ -10,6 +10,10 @@ import dev.inlay.time.TimeSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** All applications, who calls whom, and what is wrong. */
 final class OverviewPage {
@@ -20,6 +24,7 @@ final class OverviewPage {
 
     private final Fleet fleet;
     private final TimeSource time;
+    private final WorkCheckCache work;
 
     /**
      * The model.
@@ -38,18 +43,34 @@ final class OverviewPage {
             int moreProblems,
             Graph graph,
             List<ApplicationSummary> applications,
-            List<LogLine> log) {}
+            List<LogLine> log,
+            List<String> unchecked) {}
 
-    OverviewPage(Fleet fleet, TimeSource time) {
+    OverviewPage(Fleet fleet, WorkCheckCache work, TimeSource time) {
+        this.work = work;
         this.fleet = fleet;
         this.time = time;
     }
 
-    Model model(Viewer viewer) {
-        return model(fleet.states(viewer::sees), viewer, time);
+    Mono<Model> model(Viewer viewer) {
+        List<InstanceState> states = fleet.states(viewer::sees);
+        List<String> apps = states.stream()
+                .map(state -> state.instance().appId())
+                .distinct()
+                .toList();
+        WorkChecks.Result rest = apps.size() <= MAX_APPLICATIONS
+                ? WorkChecks.Result.NONE
+                : WorkChecks.Result.notChecked("Only " + MAX_APPLICATIONS + " of " + apps.size()
+                        + " applications are asked for their background work.");
+        return Flux.fromIterable(first(apps, MAX_APPLICATIONS))
+                .flatMapSequential(app -> work.get(viewer, app), MAX_APPLICATIONS)
+                .reduce(rest, WorkChecks.Result::plus)
+                // Reading the logs can block.
+                .publishOn(Schedulers.boundedElastic())
+                .map(found -> model(states, found, viewer, time));
     }
 
-    static Model model(List<InstanceState> states, Viewer viewer, TimeSource time) {
+    static Model model(List<InstanceState> states, WorkChecks.Result work, Viewer viewer, TimeSource time) {
         List<Edge> calls = Traffic.merged(states);
         List<ApplicationSummary> applications = ApplicationSummary.of(states, calls);
         Map<String, String> notes = new LinkedHashMap<>();
@@ -60,11 +81,13 @@ final class OverviewPage {
                 applications.size(),
                 calls.stream().mapToDouble(Edge::perSecond).sum(),
                 calls.stream().mapToLong(Edge::failures).sum(),
-                first(problems, MAX_PROBLEMS),
+                Stream.concat(first(problems, MAX_PROBLEMS).stream(), work.problems().stream())
+                        .toList(),
                 Math.max(0, problems.size() - MAX_PROBLEMS),
                 Graph.of(notes, calls),
                 first(applications, MAX_APPLICATIONS),
-                viewer.logs().find(new LogQuery("", false, "", null), LOG_LINES));
+                viewer.logs().find(new LogQuery("", false, "", null), LOG_LINES),
+                work.unchecked());
     }
 
     private static <T> List<T> first(List<T> all, int limit) {

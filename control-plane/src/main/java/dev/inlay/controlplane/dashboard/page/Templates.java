@@ -3,10 +3,12 @@ package dev.inlay.controlplane.dashboard.page;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.controlplane.dashboard.viewer.Access;
+import dev.inlay.controlplane.dashboard.viewer.Viewer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.TemplateEngine;
 import org.thymeleaf.context.Context;
@@ -22,8 +24,10 @@ final class Templates {
     private final TemplateEngine engine = new TemplateEngine();
     private final ObjectMapper json;
     private final Texts texts;
+    private final Function<Viewer, Set<String>> menu;
 
-    Templates(ObjectMapper json, Texts texts) {
+    Templates(ObjectMapper json, Texts texts, Function<Viewer, Set<String>> menu) {
+        this.menu = menu;
         this.json = json;
         this.texts = texts;
         ClassLoaderTemplateResolver resolver = new ClassLoaderTemplateResolver(Templates.class.getClassLoader());
@@ -53,6 +57,7 @@ final class Templates {
     private Context context(String name, Object model, Access.@Nullable Visit visit) {
         Map<String, Object> content = json.convertValue(model, new TypeReference<>() {});
         Context context = new Context(Locale.ROOT, Map.of("name", name, "page", content, "t", texts));
+        context.setVariable("menu", visit == null ? Set.of() : menu.apply(visit.viewer()));
         if (visit != null) {
             context.setVariable("token", visit.formToken());
             context.setVariable("viewer", visit.viewer());

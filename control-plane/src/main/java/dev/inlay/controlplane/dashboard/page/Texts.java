@@ -1,8 +1,12 @@
 package dev.inlay.controlplane.dashboard.page;
 
+import dev.inlay.job.internal.control.MethodSummary;
+import dev.inlay.job.internal.trigger.TaskNames;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +15,18 @@ import org.jspecify.annotations.Nullable;
 public final class Texts {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM HH:mm:ss", Locale.ENGLISH);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM HH:mm:ss z", Locale.ENGLISH);
+    private static final DateTimeFormatter DAY_AND_YEAR =
+            DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss z", Locale.ENGLISH);
     private static final double MILLI = 1000;
     private static final double SECOND = 1_000_000;
     private static final int WHOLE_FROM = 10;
 
     private final ZoneId zone;
+    private final TimeSource clock;
 
-    Texts(ZoneId zone) {
+    Texts(ZoneId zone, TimeSource clock) {
+        this.clock = clock;
         this.zone = zone;
     }
 
@@ -70,7 +78,8 @@ public final class Texts {
 
     /** The day and time on this machine, such as {@code Thu 24 Dec 08:30:00}. */
     public String day(String instant) {
-        return DAY.format(Instant.parse(instant).atZone(zone));
+        ZonedDateTime moment = Instant.parse(instant).atZone(zone);
+        return (moment.getYear() == clock.now().atZone(zone).getYear() ? DAY : DAY_AND_YEAR).format(moment);
     }
 
     /** The day on this machine, such as {@code 2026-01-31}. */
@@ -81,5 +90,29 @@ public final class Texts {
     /** A number and its noun, such as {@code 2 applications}. */
     public String count(Number number, String noun) {
         return number + " " + noun + (number.longValue() == 1 ? "" : "s");
+    }
+
+    public String zone() {
+        return zone.getId();
+    }
+
+    /** The name of a job, or the method and the id of a task. */
+    public String job(String name) {
+        return name.startsWith(TaskNames.PREFIX) ? name.substring(TaskNames.PREFIX.length()) : name;
+    }
+
+    /** A schedule as the application has written it. */
+    public String schedule(@Nullable String stored) {
+        return stored == null || stored.isEmpty() ? "once" : stored.replace("@spring ", "");
+    }
+
+    /** A runtime stops counting at a limit. */
+    public String backlog(Number jobs) {
+        return String.format(
+                Locale.ROOT, "%,d%s", jobs.longValue(), jobs.longValue() >= MethodSummary.MAX_BACKLOG ? "+" : "");
+    }
+
+    public String firstLine(@Nullable String text) {
+        return text == null ? "" : text.lines().findFirst().orElse("");
     }
 }

@@ -71,8 +71,7 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
     private Mono<?> signal(Parameters form, String app, String id) {
         String payload = form.text("payload");
         checkIsJson(payload);
-        String path = "/v1.0/workflows/dapr/" + WorkflowApi.segment(id) + "/raiseEvent/"
-                + WorkflowApi.segment(form.text("name"));
+        String path = "/v1.0/workflows/dapr/" + Links.segment(id) + "/raiseEvent/" + Links.segment(form.text("name"));
         // Dapr's route acknowledges an event for a workflow that has ended, and drops it.
         return workflows
                 .get(form.viewer(), app, WorkflowApi.pathOf(id))

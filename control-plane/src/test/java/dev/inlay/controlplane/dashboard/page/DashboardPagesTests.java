@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.dashboard.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -31,6 +32,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,6 +157,14 @@ class DashboardPagesTests {
                 "/actors?app=EVIL&actor=EVIL",
                 "/state?key=EVIL",
                 "/topics",
+                "/actors",
+                "/jobs",
+                "/jobs?view=waiting&text=EVIL",
+                "/jobs?view=running",
+                "/jobs?view=failed",
+                "/job?name=EVIL",
+                "/job-run?name=EVIL&id=1",
+                "/queues",
                 "/traces",
                 "/traces/1",
                 "/logs",
@@ -168,7 +178,7 @@ class DashboardPagesTests {
         Reply page = get(address.replace("EVIL", encoded(EVIL)));
 
         assertThat(page.status()).as(page.body()).isEqualTo(200);
-        assertThat(page.body()).contains("&lt;img src=x").doesNotContain("<img src=x");
+        assertThat(page.body()).contains("&lt;img src=x").doesNotContain("<img src=x", "cannot be listed");
     }
 
     @Test
@@ -477,7 +487,7 @@ class DashboardPagesTests {
         PageRoutes pages = new PageRoutes(
                 List.of(page),
                 List.of(),
-                new Templates(json, new Texts(ZoneOffset.UTC)),
+                new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of("telemetry")),
                 new LocalAccess(viewer(new LogStore(1)), TOKEN, 1),
                 json,
                 TimeSource.system());
@@ -499,5 +509,70 @@ class DashboardPagesTests {
                 .isEqualTo(403);
         assertThat(send(HttpMethod.POST, "/api/v2/spans", Map.of(), "{broken").status())
                 .isEqualTo(400);
+    }
+
+    @Test
+    void theOverviewNamesFailedAndLateWork() {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(get("/overview").body())
+                .contains(
+                        "2 failed jobs or reminders", " is late", "Backlog: 10,000+", "2 dead letters", "1 stuck actor")
+                .doesNotContain("Nothing needs you", "Not everything", EVIL));
+    }
+
+    @Test
+    void anApplicationThatCannotBeAskedIsNotCalledHealthy() {
+        runtime.isFailing = true;
+
+        assertThat(get("/overview").body())
+                .contains("Not everything could be checked")
+                .doesNotContain("Nothing needs you");
+    }
+
+    @Test
+    void aJobIsShownWithExactArgumentsAndTheYearOfItsTimes() {
+        assertThat(get("/job?name=" + encoded(EVIL)).body()).contains("12345678901234567.10", " Jan 2020 ");
+        assertThat(get("/jobs?view=waiting").body()).contains("page=a%26b");
+        assertThat(get("/job").status()).isEqualTo(404);
+        assertThat(get("/job-run?name=a&id=2").status()).isEqualTo(404);
+    }
+
+    private Reply changeJobs(String fields) {
+        return send(HttpMethod.POST, "/jobs", ALLOWED, "app=" + encoded(EVIL) + "&token=" + formToken() + "&" + fields);
+    }
+
+    @Test
+    void aSelectionOfJobsIsChanged() {
+        assertThat(changeJobs("action=pause&view=waiting&item0=a/b&item3=c").location())
+                .contains("view=waiting");
+        changeJobs("action=delete&item=c");
+        changeJobs("action=retry&until=2030-01-31T08:00:03Z&cause=" + encoded("<img src=x …"));
+
+        assertThat(runtime.changes)
+                .containsExactly(
+                        "POST /v1.0-alpha1/jobs/a%2Fb/pause",
+                        "POST /v1.0-alpha1/jobs/c/pause",
+                        "DELETE /v1.0-alpha1/jobs/c",
+                        "POST /v1.0-alpha1/failed-triggers/5f0c");
+    }
+
+    @Test
+    void anEmptySelectionDoesNotStandForAllJobs() {
+        for (String fields : List.of(
+                "action=discard",
+                "action=discard&item=",
+                "action=discard&item=.",
+                "action=discard&cause=other",
+                "action=discard&until=2030-01-31T08:00:02Z&cause=" + encoded("<img src=x …"),
+                "item=a")) {
+            assertThat(changeJobs(fields).body()).as(fields).contains("Nothing has changed");
+        }
+        assertThat(runtime.changes).isEmpty();
+    }
+
+    @Test
+    void aChangeThatWouldHaveNoEffectIsRefused() {
+        assertThat(changeJobs("action=delete&item=" + encoded(EVIL)).body()).contains("would restore it");
+        assertThat(changeJobs("action=resume&item=" + encoded(EVIL)).body()).contains("Resume mail first");
+        assertThat(runtime.changes).isEmpty();
     }
 }

@@ -21,8 +21,19 @@ final class HostileRuntime implements AutoCloseable {
 
     static final String TEXT = "<img src=x onerror=alert(1)>";
 
+    private static final String JOB = """
+    {"name":"%s","schedule":"%1$s","state":"PAUSED","pausedMethod":"mail","declared":true,"nextTime":"2020-01-31T08:00:00Z"}\
+    """.formatted(TEXT);
+    private static final String RUN = """
+    {"id":"1","job":"%s","method":"%1$s","state":"FAILED","dueTime":"2020-01-01T00:00:00Z","startTime":"2020-01-01T00:00:00Z",
+     "instance":"%1$s","progress":{"done":1,"total":2,"message":"%1$s"},"failure":"%1$s",
+     "log":[{"time":"2020-01-01T00:00:00Z","level":"INFO","message":"%1$s"}]}\
+    """.formatted(TEXT);
+
     /** The only value in its state store. */
     final AtomicReference<String> stored = new AtomicReference<>("{\"note\":\"" + TEXT + "\"}");
+
+    volatile boolean isFailing;
 
     private final AtomicInteger calls = new AtomicInteger();
     /** Methods and addresses of all requests but those that only read. */
@@ -62,6 +73,9 @@ final class HostileRuntime implements AutoCloseable {
     }
 
     private Mono<Void> answer(HttpServerRequest request, HttpServerResponse response) {
+        if (isFailing) {
+            return response.status(500).send();
+        }
         String path = request.fullPath();
         if (!request.method().equals(HttpMethod.GET)) {
             changes.add(request.method() + " " + request.uri());
@@ -109,6 +123,13 @@ final class HostileRuntime implements AutoCloseable {
                         {"total":2,"triggers":[{"id":"5f0c","name":"%s","actorType":"%1$s","actorId":"%1$s",
                         "failedTime":"2030-01-31T08:00:03Z","attempts":4,"reason":"%1$s"}]}\
                         """.formatted(TEXT);
+                    case "/v1.0-alpha1/jobs/-/summary" -> """
+    {"methods":[{"name":"%s","backlog":10000,"waitingSinceTime":"2020-01-01T00:00:00Z","jobs":[%s],"runs":[%s]}]}\
+    """.formatted(TEXT, JOB, RUN);
+                    case "/v1.0-alpha1/jobs/-/search" -> "{\"jobs\":[" + JOB + "],\"nextPageToken\":\"a&b\"}";
+                    case "/v1.0-alpha1/workflows/queues" -> """
+    {"queues":[{"name":"%s","concurrency":2,"intervalMicros":1000,"waiting":3,"running":["%1$s"]},{"name":"keyed","perKey":1}]}\
+    """.formatted(TEXT);
                     default -> document(path, request.uri());
                 };
         return response.header("ETag", "7")
@@ -117,7 +138,11 @@ final class HostileRuntime implements AutoCloseable {
     }
 
     private String document(String path, String uri) {
-        if (path.endsWith("/reminders")) {
+        if (path.endsWith("runs") || path.endsWith("/running")) {
+            return "{\"runs\":[" + RUN + "]}";
+        } else if (path.contains("/jobs/")) {
+            return "{\"data\":[\"" + TEXT + "\",12345678901234567.10]}";
+        } else if (path.endsWith("/reminders")) {
             return "{\"reminders\":[{\"name\":\"" + TEXT + "\",\"period\":\"1h\"}]}";
         } else if (path.contains("/dead-letters/")) {
             return """

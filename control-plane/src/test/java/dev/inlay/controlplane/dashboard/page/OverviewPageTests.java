@@ -10,12 +10,14 @@ import dev.inlay.controlplane.dashboard.instance.LocalRuns;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
 import dev.inlay.controlplane.dashboard.traffic.Edge;
+import dev.inlay.controlplane.dashboard.viewer.Access;
 import dev.inlay.controlplane.dashboard.viewer.LocalViewer;
 import dev.inlay.time.TimeSource;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +53,7 @@ class OverviewPageTests {
         LocalViewer viewer = new LocalViewer(
                 new LogStore(1), new LocalManifests(time), new AppControl(new LocalRuns(Path.of("none"), id -> false)));
 
-        OverviewPage.Model model = OverviewPage.model(states, viewer, time);
+        OverviewPage.Model model = OverviewPage.model(states, WorkChecks.Result.NONE, viewer, time);
 
         assertThat(model.count()).isEqualTo(200);
         assertThat(model.problems()).hasSize(5).first().satisfies(problem -> assertThat(problem.title())
@@ -59,7 +61,10 @@ class OverviewPageTests {
         assertThat(model.moreProblems()).isEqualTo(4);
         assertThat(model.applications()).hasSize(20).first().satisfies(app -> assertThat(app.failures())
                 .isPositive());
-        Templates templates = new Templates(new ObjectMapper(), new Texts(ZoneOffset.UTC));
-        assertThat(templates.page("overview", model, null)).contains("all 200").hasSizeLessThan(30_000);
+        Templates templates = new Templates(
+                new ObjectMapper(), new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of("telemetry"));
+        assertThat(templates.page("overview", model, new Access.Visit(viewer, "")))
+                .contains("all 200")
+                .hasSizeLessThan(30_000);
     }
 }

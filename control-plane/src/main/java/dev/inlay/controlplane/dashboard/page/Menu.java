@@ -1,0 +1,51 @@
+package dev.inlay.controlplane.dashboard.page;
+
+import dev.inlay.controlplane.dashboard.instance.Fleet;
+import dev.inlay.controlplane.dashboard.instance.InstanceState;
+import dev.inlay.controlplane.dashboard.instance.RuntimeApi;
+import dev.inlay.controlplane.dashboard.viewer.Viewer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses the pages that can have data. */
+record Menu(Fleet fleet, RuntimeApi api) {
+
+    /** The names of the optional entries. With {@code telemetry}, the dashboard has calls, traces and logs. */
+    Set<String> entries(Viewer viewer) {
+        List<InstanceState> states = fleet.states(viewer::sees);
+        // An application that has not answered yet may have anything.
+        boolean isUnknown = states.stream().anyMatch(state -> state.metadata() == null);
+        return Map.of(
+                        "telemetry",
+                        api.actuator() == null,
+                        "jobs",
+                        !states.isEmpty(),
+                        "queues",
+                        states.stream().anyMatch(ApplicationApi::hasWorker),
+                        "actors",
+                        !ApplicationPage.actors(states).isEmpty(),
+                        "state",
+                        isUnknown || hasComponent(states, "state."),
+                        "topics",
+                        isUnknown
+                                || hasComponent(states, "pubsub.")
+                                || states.stream()
+                                        .anyMatch(state -> !state.topics().isEmpty()))
+                .entrySet()
+                .stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static boolean hasComponent(List<InstanceState> states, String kind) {
+        return states.stream()
+                .flatMap(state -> Stream.ofNullable(state.metadata()))
+                .flatMap(metadata -> metadata.components().stream())
+                .anyMatch(component -> component.type().startsWith(kind));
+    }
+}

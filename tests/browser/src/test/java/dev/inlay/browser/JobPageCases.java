@@ -1,0 +1,173 @@
+package dev.inlay.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+
+/** The pages for jobs and queues, with the work of {@code Letters.java}. They go through Actuator, which permits the fewest routes. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+abstract class JobPageCases {
+
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private final Browser browser;
+    private final int applicationPort;
+    private Samples dashboard;
+    private String address;
+
+    JobPageCases(Browser browser, int applicationPort) {
+        this.browser = browser;
+        this.applicationPort = applicationPort;
+    }
+
+    @BeforeAll
+    void startDashboard(@TempDir Path home) throws IOException {
+        dashboard = Samples.cli(home, "dashboard", "--actuator", "http://localhost:" + applicationPort + "/actuator");
+        String link = dashboard.awaitLink("Dashboard");
+        address = link.substring(0, link.indexOf("/login"));
+        browser.driver().get(link);
+    }
+
+    @AfterAll
+    void stopDashboard() {
+        dashboard.close();
+    }
+
+    /** Loads a page until the elements have the texts. */
+    private void open(String path, String selector, String... texts) {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            // Drops the errors of earlier tries.
+            List<String> unused = browser.problems();
+            browser.driver().get(address + path);
+            assertThat(String.join("|", browser.texts(selector)))
+                    .as("%s", browser.texts("main"))
+                    .contains(texts);
+        });
+    }
+
+    private void awaitText(String selector, String... texts) {
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> assertThat(
+                        String.join("|", browser.texts(selector)))
+                .contains(texts));
+    }
+
+    private WebElement find(String selector) {
+        return browser.driver().findElement(By.cssSelector(selector));
+    }
+
+    /** Returns when the next page has replaced the form. */
+    private void submit(String action) {
+        WebElement button = find("button[value=" + action + "]");
+        boolean asks = button.getDomAttribute("data-confirm") != null;
+        button.click();
+        if (asks) {
+            browser.driver().switchTo().alert().accept();
+        }
+        await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(button::isEnabled)
+                .isInstanceOf(StaleElementReferenceException.class));
+        assertThat(browser.texts("h1")).noneMatch(title -> title.endsWith("changed"));
+    }
+
+    @Order(1)
+    @ParameterizedTest
+    @CsvSource({
+        "attention, /overview, 3 failed jobs, 1440, light",
+        "jobs, /jobs, succeeded, 1440, light",
+        "jobs, /jobs, succeeded, 390, dark",
+        "jobs-recurring, /jobs?view=recurring, nightly, 1440, dark",
+        "jobs-waiting, /jobs?view=waiting, Letters.send:, 1440, light",
+        "jobs-running, /jobs?view=running, 3 of 10, 1440, light",
+        "jobs-failed, /jobs?view=failed, the mailbox is full, 1440, light",
+        "jobs-empty, /jobs?view=failed&text=none, No failed job, 390, light",
+        "job, /job?name=Letters.collect, Throughput, 1440, light",
+        "job-empty, /job?name=remind-*, The history has none, 390, light",
+        "queues, /queues, 1 of at most 1, 1440, light"
+    })
+    void everyPageIsFitForEveryone(String name, String path, String text, int width, String scheme) throws IOException {
+        browser.show(width, scheme);
+        open(path, "main", text);
+        browser.saveScreenshot(name + "-" + width + "-" + scheme);
+
+        browser.assertFitForEveryone(width);
+        assertThat(browser.texts("main").get(0)).doesNotContain("inlay.declared-jobs");
+        assertThat(browser.texts("nav a")).contains("Jobs", "Queues", "Actors").doesNotContain("Traces", "Logs");
+    }
+
+    @Test
+    void whetherAJobHasRunHowLongAndWhyItFailedIsTwoClicksAway() throws IOException {
+        open("/job?name=nightly", ".facts", "0 0 3 * * *");
+        submit("run");
+        open("/overview", ".problem", "no paper", "stalled workflow", "failed workflow");
+
+        find("nav [href='/jobs']").click();
+        awaitText("tr:has([title=nightly]) .last", "failed");
+        find("tr:has([title=nightly]) .last").click();
+
+        awaitText(
+                "main",
+                "Duration",
+                "the printer has no paper",
+                "at dev.inlay.samples.order.Letters.print",
+                "Printing the report");
+        browser.saveScreenshot("job-run");
+        browser.assertFitForEveryone(1440);
+    }
+
+    @Test
+    void aFailedTaskShowsItsArgumentsAndIsRetriedAloneOrWithItsCause() {
+        open("/jobs?view=failed&text=mailbox", "#causes td.number", "3");
+        find("#jobs td a").click();
+        awaitText("pre.text", "@example.com");
+        submit("retry");
+        open("/jobs?view=failed&text=mailbox", "#causes td.number", "2");
+        submit("retry");
+
+        open("/job?name=Letters.send", "#runs .badge", "succeeded|succeeded|succeeded|failed");
+    }
+
+    @Test
+    void aSelectionIsPausedAndDeleted() {
+        open("/jobs?view=waiting&text=remind", "#jobs b", "東京 +1", "東京 +3");
+        find("[name=item0]").click();
+        find("[name=item2]").click();
+        submit("pause");
+        awaitText("#jobs .badge", "paused|scheduled|paused");
+        find("[data-select-all]").click();
+        submit("delete");
+
+        awaitText("#jobs", "No waiting job");
+    }
+
+    @Test
+    void aRunIsCancelled() {
+        open("/jobs?view=running&text=archive", "#jobs b", "Letters.archive");
+        find("[name=item0]").click();
+        submit("cancel");
+
+        open("/job?name=Letters.archive", "#runs .badge", "cancelled");
+    }
+
+    @Test
+    void aQueueShowsWhatRunsAndHowManyWait() {
+        open("/queues", ".facts dd, .actions a", "1 of at most 1|2|audit-1");
+    }
+}

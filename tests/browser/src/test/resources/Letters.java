@@ -1,0 +1,88 @@
+package dev.inlay.samples.order;
+
+import dev.inlay.job.BlockingJobClient;
+import dev.inlay.job.Durable;
+import dev.inlay.job.Job;
+import dev.inlay.job.JobClient;
+import dev.inlay.job.JobContext;
+import dev.inlay.job.JobOptions;
+import dev.inlay.job.TaskOptions;
+import dev.inlay.workflow.Run;
+import dev.inlay.workflow.Workflow;
+import dev.inlay.workflow.WorkflowClient;
+import dev.inlay.workflow.WorkflowContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.stereotype.Component;
+
+/** Jobs in each state that the dashboard shows, and a full queue. */
+@Component
+class Letters implements ApplicationRunner {
+
+    private final BlockingJobClient jobs;
+    private final WorkflowClient workflows;
+    private final Set<String> tried = ConcurrentHashMap.newKeySet();
+
+    Letters(JobClient jobs, WorkflowClient workflows) {
+        this.jobs = jobs.blocking();
+        this.workflows = workflows;
+    }
+
+    @Override
+    public void run(ApplicationArguments arguments) {
+        jobs.enqueueAll(Letters.class, List.of("1@example.com", "2@example.com", "3@example.com"), Letters::send);
+        jobs.enqueue(Letters.class, Letters::archive);
+        jobs.enqueue(Letters.class, letters -> letters.send("<b>later</b>"), TaskOptions.after(Duration.ofDays(400)));
+        for (String id : List.of("1", "2", "3")) {
+            jobs.schedule("remind-東京 +" + id, JobOptions.after(Duration.ofDays(1)));
+            workflows.start(Audit.class, "audit-" + id, Audit::run).block();
+        }
+    }
+
+    @Durable(attempts = 1)
+    public void send(String address) {
+        if (tried.add(address)) {
+            throw new IllegalStateException("cannot send to " + address, new IOException("the mailbox is full"));
+        }
+    }
+
+    @Durable
+    public void archive() throws InterruptedException {
+        JobContext.current().progress(3, 10);
+        new CountDownLatch(1).await();
+    }
+
+    @Job(value = "nightly", cron = "0 0 3 * * *", attempts = 1)
+    public void print() {
+        JobContext.current().log("Printing the report");
+        throw new IllegalStateException("the printer has no paper");
+    }
+
+    @Job(every = "2s")
+    public void collect() {}
+
+    @Job("remind-*")
+    public void remind() {}
+}
+
+@Workflow(value = "Audit", queue = "audits")
+class Audit {
+
+    private final WorkflowContext flow;
+
+    Audit(WorkflowContext flow) {
+        this.flow = flow;
+    }
+
+    @Run
+    public String run() {
+        flow.sleep(Duration.ofDays(1));
+        return "audited";
+    }
+}

@@ -53,6 +53,17 @@ groups:
         annotations:
           summary: "A job of {{ $labels.application }} has failed in the last 15 minutes."
 
+      - alert: InlayJobsLate
+        # A busy method always has a backlog, which is fine while its jobs start within a minute.
+        expr: |
+          max by (application, method) (inlay_jobs_backlog) > 0
+            unless sum by (application, method) (rate(inlay_jobs_lateness_seconds_sum[5m]))
+              / sum by (application, method) (rate(inlay_jobs_lateness_seconds_count[5m])) < 60
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The job method {{ $labels.method }} of {{ $labels.application }} has been late for 15 minutes."
+
       - alert: InlayReminderFailing
         expr: sum by (application, actor_type) (rate(inlay_actor_trigger_seconds_count{kind="reminder", error!="none"}[5m])) > 0
         for: 15m

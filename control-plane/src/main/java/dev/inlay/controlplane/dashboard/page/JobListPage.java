@@ -4,9 +4,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import reactor.core.publisher.Mono;
 
 /** The job methods of an application, or its recurring, waiting, running or failed jobs. */
@@ -68,12 +70,9 @@ record JobListPage(ApplicationApi api) {
                 jobs.methods("")
                         .map(all ->
                                 new Content(ListPart.of(matching(all, JobApi.Method::name, parameters), parameters)));
-            case "recurring", "waiting" ->
-                jobs.search(
-                                view.equals("waiting") ? "" : view,
-                                parameters.text("text"),
-                                parameters.raw("page"),
-                                JobApi.PAGE_SIZE)
+            case "recurring" -> recurring(jobs, parameters.text("text"), parameters.raw("page"));
+            case "waiting" ->
+                jobs.search("", parameters.text("text"), parameters.raw("page"), JobApi.PAGE_SIZE)
                         .map(found -> new Content(found.jobs(), found.next()));
             case "running" ->
                 jobs.running()
@@ -82,6 +81,24 @@ record JobListPage(ApplicationApi api) {
             default ->
                 throw new Page.NotFoundException("There is no such view of jobs (expected: one of " + VIEWS + ").");
         };
+    }
+
+    /** The jobs that methods name come first, because a search can take many pages to reach them. */
+    private static Mono<Content> recurring(JobApi jobs, String prefix, String pageToken) {
+        return jobs.methods("")
+                .zipWith(jobs.search("recurring", prefix, pageToken, JobApi.PAGE_SIZE), (methods, found) -> {
+                    List<JobApi.Job> first = methods.stream()
+                            .flatMap(method -> method.jobs().stream())
+                            .filter(job -> job.schedule() != null && job.name().startsWith(prefix))
+                            .toList();
+                    Set<String> names = first.stream().map(JobApi.Job::name).collect(Collectors.toSet());
+                    return new Content(
+                            Stream.concat(
+                                            pageToken.isEmpty() ? first.stream() : Stream.empty(),
+                                            found.jobs().stream().filter(job -> !names.contains(job.name())))
+                                    .toList(),
+                            found.next());
+                });
     }
 
     private static Content failures(FailedTriggers failed, Parameters parameters) {

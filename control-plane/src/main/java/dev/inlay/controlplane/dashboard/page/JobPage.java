@@ -2,6 +2,7 @@ package dev.inlay.controlplane.dashboard.page;
 
 import dev.inlay.time.TimeSource;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -9,6 +10,8 @@ import reactor.core.publisher.Mono;
 record JobPage(ApplicationApi api, TimeSource time) {
 
     static final String PATH = "/job";
+
+    private static final Pattern NAME = Pattern.compile("(?!\\.{1,2}$)\\P{Cc}{1,512}");
 
     /**
      * @param method null unless a method has the name
@@ -30,7 +33,7 @@ record JobPage(ApplicationApi api, TimeSource time) {
     }
 
     static String nameIn(Parameters parameters) {
-        if (!parameters.isSet("name")) {
+        if (!NAME.matcher(parameters.raw("name")).matches()) {
             throw new Page.NotFoundException("The address names no job. The page Jobs lists them.");
         }
         return parameters.raw("name");

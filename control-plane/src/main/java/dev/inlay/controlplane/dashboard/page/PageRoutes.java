@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.controlplane.dashboard.viewer.Access;
 import dev.inlay.controlplane.dashboard.viewer.Secrets;
 import dev.inlay.controlplane.process.RequestBody;
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
@@ -173,7 +174,12 @@ public final class PageRoutes {
                         missing -> html(response, NOT_FOUND, "message", notFound(missing), visit))
                 .onErrorResume(error -> {
                     LOG.error("The page {} cannot be shown", request.path(), error);
-                    return html(response, FAILED, "message", new Message("This page failed", error.toString()), visit);
+                    return html(
+                            response,
+                            FAILED,
+                            "message",
+                            new Message("This page failed", ErrorMessages.of(error)),
+                            visit);
                 });
     }
 

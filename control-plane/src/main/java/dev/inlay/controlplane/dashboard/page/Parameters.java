@@ -13,6 +13,8 @@ import java.util.Map;
  */
 record Parameters(Viewer viewer, Map<String, String> values) {
 
+    private static final int MAX_PARAMETERS = 1024;
+
     static Parameters of(Viewer viewer, Map<String, String> placeholders, String uri) {
         Map<String, String> values = ofQuery(uri);
         placeholders.forEach(
@@ -32,7 +34,8 @@ record Parameters(Viewer viewer, Map<String, String> values) {
 
     /** The parameters of the query of an address. */
     static Map<String, String> ofQuery(String uri) {
-        return decode(new QueryStringDecoder(uri));
+        // Thymeleaf does not encode a semicolon in a link, so it must not separate parameters.
+        return decode(new QueryStringDecoder(uri, StandardCharsets.UTF_8, true, MAX_PARAMETERS, true));
     }
 
     private static Map<String, String> decode(QueryStringDecoder decoder) {

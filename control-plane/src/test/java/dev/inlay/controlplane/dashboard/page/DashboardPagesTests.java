@@ -532,7 +532,8 @@ class DashboardPagesTests {
     void aJobIsShownWithExactArgumentsAndTheYearOfItsTimes() {
         assertThat(get("/job?name=" + encoded(EVIL)).body()).contains("12345678901234567.10", " Jan 2020 ");
         assertThat(get("/jobs?view=waiting").body()).contains("page=a%26b");
-        assertThat(get("/job").status()).isEqualTo(404);
+        assertThat(List.of("", "..", "%00", "a".repeat(513)))
+                .allMatch(name -> get("/job?name=" + name).status() == 404);
         assertThat(get("/job-run?name=a&id=2").status()).isEqualTo(404);
     }
 
@@ -574,5 +575,19 @@ class DashboardPagesTests {
         assertThat(changeJobs("action=delete&item=" + encoded(EVIL)).body()).contains("would restore it");
         assertThat(changeJobs("action=resume&item=" + encoded(EVIL)).body()).contains("Resume mail first");
         assertThat(runtime.changes).isEmpty();
+    }
+
+    @Test
+    void aSemicolonInALinkBelongsToTheName() {
+        assertThat(get("/job?name=a;b").body()).contains("<h1>a;b</h1>");
+    }
+
+    @Test
+    void theRecurringJobOfAMethodIsListedOnceOnTheFirstPage() throws IOException {
+        assertThat(json.readTree(get("/jobs?view=recurring&format=json").body()).at("/list/items"))
+                .hasSize(1);
+        assertThat(json.readTree(get("/jobs?view=recurring&format=json&page=a").body())
+                        .at("/list/items"))
+                .isEmpty();
     }
 }

@@ -38,7 +38,10 @@ public final class JobNames {
         if (name.isEmpty()) {
             throw new IllegalArgumentException(what + " is empty");
         }
-        if (name.equals(".") || name.equals("..") || hasForbidden(name)) {
+        if (name.equals(".") || name.equals("..")) {
+            throw new IllegalArgumentException(what + " is '" + name + "' (expected: a name other than . and ..)");
+        }
+        if (hasForbidden(name)) {
             throw new IllegalArgumentException(
                     what + " is '" + name + "' (expected: no slash, backslash, #, ? or control character)");
         }

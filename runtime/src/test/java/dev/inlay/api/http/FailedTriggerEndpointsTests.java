@@ -2,6 +2,7 @@ package dev.inlay.api.http;
 
 import static dev.inlay.api.http.ApiServerFixture.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.InlayRuntimes;
@@ -180,5 +181,13 @@ class FailedTriggerEndpointsTests {
                 .doesNotContain("status 500");
         assertThat(call(HttpMethod.GET, "jobs/-/summary?method=none")).isEqualTo("{\"methods\":[]}");
         assertThat(call(HttpMethod.GET, "jobs/-/running")).isEqualTo("{\"runs\":[]}");
+    }
+
+    @Test
+    void aNameOfDotsIsRefusedAsSuch() {
+        BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
+
+        assertThatThrownBy(() -> jobs.schedule("..", JobOptions.after(Duration.ZERO)))
+                .hasMessageContaining("other than . and ..");
     }
 }

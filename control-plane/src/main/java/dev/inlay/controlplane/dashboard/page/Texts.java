@@ -76,7 +76,7 @@ public final class Texts {
         return TIME.format(Instant.parse(instant).atZone(zone));
     }
 
-    /** The day and time on this machine, such as {@code Thu 24 Dec 08:30:00}. */
+    /** The day and time on this machine, such as {@code Thu 24 Dec 08:30:00 CET}. Another year than this one is named. */
     public String day(String instant) {
         ZonedDateTime moment = Instant.parse(instant).atZone(zone);
         return (moment.getYear() == clock.now().atZone(zone).getYear() ? DAY : DAY_AND_YEAR).format(moment);

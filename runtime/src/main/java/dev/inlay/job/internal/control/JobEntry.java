@@ -4,7 +4,7 @@ import dev.inlay.internal.schedule.Progress;
 import dev.inlay.internal.schedule.TriggerRule;
 import dev.inlay.job.JobStatus;
 import dev.inlay.job.internal.store.QueuedJob;
-import dev.inlay.protocol.internal.scheduler.NamedJob;
+import dev.inlay.job.internal.trigger.Trigger;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -27,15 +27,15 @@ public record JobEntry(
         boolean isDeclared) {
 
     static JobEntry of(QueuedJob job, boolean isPaused, boolean hasRun, Instant now) {
-        NamedJob definition = job.trigger().job();
-        Progress progress = job.trigger().progress();
+        Trigger trigger = job.trigger();
+        Progress progress = trigger.progress();
         boolean isDue = job.place() != QueuedJob.Place.SCHEDULED || !job.at().isAfter(now);
         JobStatus.State waiting =
                 isPaused ? JobStatus.State.PAUSED : isDue ? JobStatus.State.DUE : JobStatus.State.SCHEDULED;
         return new JobEntry(
-                definition.getName(),
-                definition.getJob().getSchedule(),
-                definition.getJob().hasRepeats() ? definition.getJob().getRepeats() : null,
+                trigger.name(),
+                trigger.schedule(),
+                trigger.repeats(),
                 hasRun && job.place() == QueuedJob.Place.CLAIMED ? JobStatus.State.RUNNING : waiting,
                 isPaused && (progress.failures() == 0 || job.at().equals(TriggerRule.NEVER))
                         ? progress.due()

@@ -44,8 +44,10 @@ public record JobSearch(Kind kind, String prefix, String after, int limit) {
                             .filter(job -> kind != Kind.RECURRING || job.isRepeating())
                             .toList();
                     String next = matches.size() > size
-                            ? nameOf(matches.get(size - 1))
-                            : examined.size() > MAX_EXAMINED ? nameOf(examined.get(MAX_EXAMINED)) : "";
+                            ? matches.get(size - 1).name()
+                            : examined.size() > MAX_EXAMINED
+                                    ? examined.get(MAX_EXAMINED).name()
+                                    : "";
                     return JobSnapshot.read(store)
                             .flatMapMany(snapshot -> Flux.fromIterable(matches)
                                     .take(size)
@@ -90,13 +92,9 @@ public record JobSearch(Kind kind, String prefix, String after, int limit) {
                 .concatMapIterable(page -> page, 1);
         // A task that a transaction has staged has a longer key, and is no job yet.
         return exact.concatWith(following)
-                .filter(job -> job.key().equals(base + nameOf(job))
-                        && nameOf(job).startsWith(prefix)
-                        && isTask(nameOf(job)) == isTask(prefix));
-    }
-
-    private static String nameOf(Trigger job) {
-        return job.job().getName();
+                .filter(job -> job.key().equals(base + job.name())
+                        && job.name().startsWith(prefix)
+                        && isTask(job.name()) == isTask(prefix));
     }
 
     private static boolean isTask(String name) {

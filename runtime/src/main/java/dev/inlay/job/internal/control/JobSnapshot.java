@@ -32,7 +32,7 @@ record JobSnapshot(Set<String> paused, List<RunReport.Active> instances, Instant
 
     /** Ignores a pause of the job's method, because only the application knows the method. */
     JobEntry entry(QueuedJob job) {
-        String name = job.trigger().job().getName();
+        String name = job.trigger().name();
         return JobEntry.of(
                 job, paused.contains(name), running().anyMatch(run -> run.job().equals(name)), now);
     }

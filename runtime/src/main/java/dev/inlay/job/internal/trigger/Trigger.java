@@ -2,6 +2,7 @@ package dev.inlay.job.internal.trigger;
 
 import dev.inlay.internal.schedule.Progress;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A due job that this replica triggers.
@@ -28,7 +29,7 @@ public record Trigger(String key, long generation, String target, Progress progr
     }
 
     public boolean isRepeating() {
-        return !job.getJob().getSchedule().isEmpty();
+        return !schedule().isEmpty();
     }
 
     public Trigger withTarget(String other) {
@@ -43,5 +44,19 @@ public record Trigger(String key, long generation, String target, Progress progr
                 progress.triggered(),
                 progress.failures() + 1,
                 progress.due());
+    }
+
+    public String name() {
+        return job.getName();
+    }
+
+    /** Empty for a job that is due once. */
+    public String schedule() {
+        return job.getJob().getSchedule();
+    }
+
+    /** Null without a limit. */
+    public @Nullable Integer repeats() {
+        return job.getJob().hasRepeats() ? job.getJob().getRepeats() : null;
     }
 }

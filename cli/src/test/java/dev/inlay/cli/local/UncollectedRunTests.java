@@ -38,9 +38,10 @@ class UncollectedRunTests {
     @BeforeEach
     void startTheRun() throws IOException {
         directory = temporary.toRealPath();
+        // Not tail -f, which exits by itself when the run that reads its output is killed.
         Files.writeString(
                 directory.resolve("inlay.yaml"),
-                "{version: 1, apps: [{appDirPath: ., appID: idle, sidecar: false, command: [tail, -f, /dev/null]}]}");
+                "{version: 1, apps: [{appDirPath: ., appID: idle, sidecar: false, command: [sleep, '600']}]}");
         ProcessBuilder builder = InlayProcess.builder(directory, directory.resolve("output"), "run", "-f", ".");
         builder.command().addAll(0, List.of("sh", "-c", "\"$@\" & exec tail -f /dev/null", "sh"));
         script = builder.start();

@@ -43,7 +43,7 @@ class LocalCommandsTests {
                 "{version: 1, name: shop, common: {sidecar: false}, apps: [{appDirPath: ., appID: orders, appPort: 0, command: "
                         + Json.write(InlayProcess.javaCommand(EchoApi.class))
                         + "}, {appDirPath: ., appID: idle, env: {INLAY_API_ENABLED: 'false'}, appLogDestination: console,"
-                        + " command: [tail, -f, /dev/null]}]}");
+                        + " command: [sleep, '600']}]}");
         run = InlayProcess.builder(directory, directory.resolve("output"), "run", "-f", ".")
                 .start();
         await().atMost(LIMIT).until(() -> output().contains("orders │ ready") && list().contains("\"idle\""));
@@ -66,7 +66,7 @@ class LocalCommandsTests {
                 .startsWith("[{\"appId\":\"orders\",\"httpPort\":")
                 .contains(
                         "\"appId\":\"idle\",\"httpPort\":0,\"grpcPort\":0,\"appPort\":0,\"metricsEnabled\":false,"
-                                + "\"command\":\"tail -f /dev/null\",",
+                                + "\"command\":\"sleep 600\",",
                         "\"cliPid\":" + run.pid(),
                         "\"runTemplatePath\":\"DIR/inlay.yaml\",\"appLogPath\":\"\",\"daprdLogPath\":\"\","
                                 + "\"runTemplateName\":\"shop\"}]");

@@ -37,9 +37,12 @@ record DefaultJobInspection(JobRegistry registry, DeclaredJobs declared) impleme
 
     private Mono<MethodSummary> read(String method) {
         return call(
-                ControlCall.SUMMARY,
-                new MethodSummary.Query(
-                        method, registry.jobNamesOf(method), registry.history().maxAge()));
+                        ControlCall.SUMMARY,
+                        new MethodSummary.Query(
+                                method,
+                                registry.jobNamesOf(method),
+                                registry.history().maxAge()))
+                .map(summary -> summary.withDeclared(declared::hasSchedule));
     }
 
     @Override

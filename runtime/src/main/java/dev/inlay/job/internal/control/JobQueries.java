@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.function.Tuple2;
 
 /** Reads the state of jobs, methods and runs. */
 final class JobQueries {
@@ -71,6 +72,11 @@ final class JobQueries {
 
     /** The running ones, and then the others by their end, the latest first. */
     static Mono<JobRun[]> runs(ApplicationStore store, RunQuery query) {
+        return runs(store, query, RunQuery.MAX_LIMIT);
+    }
+
+    /** @param maxRunning leaves room for runs that have ended */
+    static Mono<JobRun[]> runs(ApplicationStore store, RunQuery query, int maxRunning) {
         int limit = Math.max(0, Math.min(query.limit(), RunQuery.MAX_LIMIT));
         Instant now = store.time().now();
         Flux<JobRun> others = query.onlyFailed()
@@ -90,6 +96,9 @@ final class JobQueries {
                         Flux.concat(others, RunHistory.read(store, query, true).take(limit), Flux.fromIterable(active)))
                 .distinct(JobRun::id)
                 .sort(order)
+                .index()
+                .filter(run -> run.getT1() < maxRunning || run.getT2().state() != JobRun.State.RUNNING)
+                .map(Tuple2::getT2)
                 .take(limit)
                 .takeWhile(run -> text.addAndGet(RunSizes.ofOutput(run)) <= MAX_OUTPUT)
                 .collectList()

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -21,7 +22,7 @@ import reactor.core.publisher.Mono;
  * @param waitingSince the due time of the oldest job that no instance has claimed, or of a job in {@code jobs} that has not started
  * @param isRetrying whether the latest run that has ended has failed, and its job gets another attempt
  * @param jobs those of {@link Query#jobs} that are stored
- * @param runs without failures and logs: the running ones, and then the latest
+ * @param runs without failures and logs: some running ones, and then the latest
  */
 public record MethodSummary(
         String name,
@@ -35,9 +36,18 @@ public record MethodSummary(
 
     public static final int MAX_BACKLOG = 10_000;
     private static final int MAX_RUNS = 20;
+    private static final int MAX_RUNNING = 10;
 
     /** @param jobs the names of jobs that the method handles, without patterns */
     public record Query(String method, List<String> jobs, Duration maxAge) {}
+
+    /** Adds what the store does not know: which jobs have a declared schedule. */
+    public MethodSummary withDeclared(Predicate<String> isDeclared) {
+        List<JobEntry> completed = jobs.stream()
+                .map(job -> job.with(job.pausedMethod(), isDeclared.test(job.name())))
+                .toList();
+        return new MethodSummary(name, paused, backlog, waitingSince, running, isRetrying, completed, runs);
+    }
 
     static Mono<MethodSummary> read(ApplicationStore store, Query query) {
         String method = query.method();
@@ -45,7 +55,8 @@ public record MethodSummary(
                         JobKeys.methodTarget(store.target(), method), JobKeys.jobMethodTarget(store.target(), method))
                 .concatMap(target -> store.jobs().backlog(target, MAX_BACKLOG))
                 .collectList();
-        Mono<List<JobRun>> runs = JobQueries.runs(store, new RunQuery(method, null, false, MAX_RUNS, query.maxAge()))
+        Mono<List<JobRun>> runs = JobQueries.runs(
+                        store, new RunQuery(method, null, false, MAX_RUNS, query.maxAge()), MAX_RUNNING)
                 .map(found -> Stream.of(found).map(JobQueries::withoutOutput).toList());
         return Mono.zip(
                         JobSnapshot.read(store),

@@ -158,6 +158,21 @@ public abstract class JobMethodContract extends SchedulerContract {
     }
 
     @Test
+    void manyRunsInProgressHideNoFailureInTheSummary() {
+        startWith(
+                policy(3, Duration.ofHours(1), 0, null),
+                job -> job.name().equals("mail-bad") ? Mono.error(new IllegalStateException()) : released.asMono());
+        jobs.schedule("mail-bad", NOW);
+        until(() -> summary().isRetrying());
+
+        IntStream.range(0, 20).forEach(number -> jobs.schedule("mail-" + number, NOW));
+        until(() -> summary().running() == 20);
+
+        assertThat(summary().isRetrying()).isTrue();
+        assertThat(summary().runs()).last().returns(JobRun.State.FAILED, JobRun::state);
+    }
+
+    @Test
     void theBackOffDoublesAndTheHistoryHasEachAttemptWithItsCauses() {
         startWith(
                 policy(3, Duration.ofHours(1), 0, null),

@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * The part of the API that the dashboard uses: what shows an application, and what repairs its workflows, jobs and dead letters. Nothing here
- * calls its methods, changes its state or reads a secret. Thread-safe.
+ * invokes its methods, changes its state or reads a secret. Thread-safe.
  */
 final class DashboardRoutes {
 
@@ -56,28 +56,39 @@ final class DashboardRoutes {
             WorkflowAdminEndpoints.RETRY,
             WorkflowAdminEndpoints.RERUN);
 
+    /** What the commands for workflows and jobs need besides. The Actuator endpoint was released without them. */
+    private static final Set<String> COMMAND_NAMES = Set.of(
+            "ListJobMethods",
+            "ListPausedJobs",
+            "GetJobStatus",
+            "CancelJob",
+            WorkflowAdminEndpoints.START,
+            WorkflowAdminEndpoints.SUSPEND,
+            WorkflowAdminEndpoints.RESUME,
+            WorkflowAdminEndpoints.PURGE);
+
     private final Router router;
 
-    DashboardRoutes(ApiBackend backend, TimeSource time) {
+    DashboardRoutes(ApiBackend backend, boolean withCommands, TimeSource time) {
         List<HttpBlock> blocks = HttpBlocks.of(backend);
         RuntimeEndpoints runtime = new RuntimeEndpoints(backend, blocks);
         List<Route> routes = Stream.of(
                         runtime.publicRoutes(), runtime.protectedRoutes(), HttpBlocks.routes(backend.app(), blocks))
                 .flatMap(List::stream)
-                .filter(route -> NAMES.contains(route.name()))
+                .filter(route -> NAMES.contains(route.name()) || (withCommands && COMMAND_NAMES.contains(route.name())))
                 .toList();
         this.router = new Router(
                 routes,
-                DashboardRoutes::refuse,
+                request -> refuse(request, withCommands ? "the dashboard" : "Actuator"),
                 new ErrorResponses(backend.app(), backend.telemetry()),
                 CallLogging.OFF,
                 time);
     }
 
-    private static Mono<InvokeResponse> refuse(InvokeRequest request) {
+    private static Mono<InvokeResponse> refuse(InvokeRequest request, String entry) {
         request.body().release();
         return Mono.just(Responses.text(
-                403, "this is not possible through Actuator (cure: use the API, with inlay.api.enabled)"));
+                403, "this is not possible through " + entry + " (cure: use the API, with inlay.api.enabled)"));
     }
 
     Mono<InvokeResponse> answer(InvokeRequest request) {

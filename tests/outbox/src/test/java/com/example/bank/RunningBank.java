@@ -2,8 +2,12 @@ package com.example.bank;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.inlay.InlayRuntime;
 import dev.inlay.job.JobClient;
+import dev.inlay.spring.internal.dashboard.DashboardApi;
 import dev.inlay.spring.internal.workflow.ActivityTransactions;
+import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.StartOptions;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.typed.ExactlyOnce;
@@ -280,6 +284,11 @@ public final class RunningBank implements AutoCloseable {
         Connection connection =
                 requireNonNull(Mono.from(((ConnectionFactory) pool()).create()).block(LIMIT));
         return () -> Mono.from(connection.close()).block(LIMIT);
+    }
+
+    public DashboardApi dashboard() {
+        return new DashboardApi(
+                context.getBean(InlayRuntime.class), context.getBean(OutboxLifecycle.class), true, TimeSource.system());
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.inlay.component.InvalidManifestException;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.component.SimilarNames;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -24,6 +25,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ClassUtils;
 
 /**
  * Finds unknown properties under {@code inlay}. Spring Boot ignores them silently, so the default store would replace a
@@ -35,6 +37,8 @@ final class PropertyNameValidator {
 
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("inlay");
     private static final ConfigurationPropertyName COMPONENTS = ROOT.append("components");
+    private static final ConfigurationPropertyName DASHBOARD = ROOT.append("dashboard");
+    private static final String DASHBOARD_CLASS = "dev.inlay.spring.dashboard.internal.DashboardAutoConfiguration";
 
     private static final Package ROOT_PACKAGE = InlayProperties.class.getPackage();
 
@@ -61,9 +65,23 @@ final class PropertyNameValidator {
         if (!validator.faults.isEmpty()) {
             throw new InvalidManifestException(validator.faults);
         }
+        if ("true".equalsIgnoreCase(environment.getProperty("inlay.dashboard.enabled"))
+                && !ClassUtils.isPresent(DASHBOARD_CLASS, null)) {
+            LOG.warn(
+                    "The property inlay.dashboard.enabled has no effect, because the application lacks the dashboard (cure: add the dependency dev.inlay:inlay-dashboard)");
+        }
     }
 
     private void validate(ConfigurationPropertyName name) {
+        if (DASHBOARD.isAncestorOf(name)) {
+            if (field(DashboardProperties.class, name.getElement(2, Form.UNIFORM)) == null) {
+                LOG.warn(
+                        "The property {} is not known and has no effect{}",
+                        name,
+                        allOf(namesIn(DashboardProperties.class)));
+            }
+            return;
+        }
         Type type = InlayProperties.class;
         for (int i = 1; i < name.getNumberOfElements(); i++) {
             if (type instanceof ParameterizedType map && map.getRawType() == Map.class) {
@@ -88,13 +106,22 @@ final class PropertyNameValidator {
                 .orElse(null);
     }
 
-    private void reportUnknown(ConfigurationPropertyName name, int element, Class<?> part) {
+    private static TreeSet<String> namesIn(Class<?> part) {
         TreeSet<String> known = new TreeSet<>();
         Arrays.stream(part.getRecordComponents())
                 .forEach(field ->
                         known.add(field.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT)));
+        return known;
+    }
+
+    private static String allOf(TreeSet<String> known) {
+        return " (known there: " + String.join(", ", known) + ")";
+    }
+
+    private void reportUnknown(ConfigurationPropertyName name, int element, Class<?> part) {
+        TreeSet<String> known = namesIn(part);
         String hint = SimilarNames.hint(name.getElement(element, Form.ORIGINAL), known);
-        String all = " (known there: " + String.join(", ", known) + ")";
+        String all = allOf(known);
         if (COMPONENTS.isAncestorOf(name) || !hint.isEmpty()) {
             faults.add(new Fault(
                     ResourceSource.of("application properties"),

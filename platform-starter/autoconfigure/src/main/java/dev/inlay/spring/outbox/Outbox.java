@@ -261,6 +261,11 @@ public final class Outbox implements DatabaseService {
         return groups(true).mapToLong(OutboxTable.Group::events).sum();
     }
 
+    /** A client for Inlay's own use, whose type is no part of the API. The dashboard gets the rejected events from one. */
+    public <T> T client(Class<T> type) {
+        return type.cast(new RejectedRows(relays));
+    }
+
     /** Why events cannot be stored or published, as of a few seconds ago; null if they can. Contains no secrets. */
     public @Nullable String problem() {
         return relays.stream()

@@ -231,6 +231,10 @@ final class OutboxRelay {
         return groups;
     }
 
+    OutboxTable table() {
+        return table;
+    }
+
     /** As {@link DatabaseService#start()}. */
     Mono<Void> start() {
         return keepLease().then(Mono.fromRunnable(() -> {

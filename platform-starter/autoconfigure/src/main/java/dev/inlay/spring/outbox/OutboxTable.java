@@ -5,6 +5,7 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.spring.internal.report.UndeliveredMessages;
 import dev.inlay.spring.outbox.SqlDatabase.Row;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -385,6 +386,37 @@ final class OutboxTable {
                         "UPDATE " + name + " SET rejected = " + rejected + ", error = :error WHERE id = :id",
                         Map.of("id", id, "error", text))
                 .then();
+    }
+
+    /** The oldest rejected events and dead letters of a component. */
+    Flux<UndeliveredMessages.Message> undelivered(String pubsub, String idPrefix) {
+        return database.product()
+                .flatMapMany(product -> Flux.just(1, 2)
+                        .concatMap(rejected -> database.query(
+                                "SELECT id, topic, message_key, created_at, COALESCE(error, '') AS reason"
+                                        + from(rejected) + " ORDER BY id " + limit(product),
+                                Map.of("app", app, "pubsub", pubsub, "passed", 0L),
+                                row -> new UndeliveredMessages.Message(
+                                        idPrefix + row.number("id"),
+                                        pubsub,
+                                        row.text("topic"),
+                                        row.text("message_key"),
+                                        Instant.ofEpochMilli(row.number("created_at")),
+                                        row.text("reason"),
+                                        rejected == 2))))
+                .concatMapIterable(rows -> rows);
+    }
+
+    Mono<Long> redeliverDeadLetter(long id) {
+        return database.update(
+                "UPDATE " + name + " SET rejected = 0 WHERE id = :id AND app = :app AND rejected = 2",
+                Map.of("id", id, "app", app));
+    }
+
+    Mono<Long> deleteRejected(long id) {
+        return database.update(
+                "DELETE FROM " + name + " WHERE id = :id AND app = :app AND rejected <> 0",
+                Map.of("id", id, "app", app));
     }
 
     Mono<List<Group>> count() {

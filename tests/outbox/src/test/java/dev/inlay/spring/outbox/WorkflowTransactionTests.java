@@ -22,6 +22,7 @@ import dev.inlay.workflow.WorkflowCallException;
 import dev.inlay.workflow.WorkflowCancellation;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -264,6 +265,35 @@ class WorkflowTransactionTests {
         bank.admin.update("UPDATE inlay_outbox SET rejected = 0" + deadLetters);
         assertThat(bank.result(id)).isEqualTo(">abearly.");
         awaitEmptyOutbox();
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EXCLUDE, names = "ISOLATED")
+    void the_dashboard_lists_refused_signals_and_delivers_or_discards_each_once(Setup setup) throws IOException {
+        use(setup);
+        bank.commit(add(id, "dropped."), add(id, "early."), tally(id), add(id, "a"));
+        add(id, "b").block(LIMIT);
+        List<String> rows = bank.admin.queryForList(
+                "SELECT id FROM inlay_outbox WHERE rejected = 2 AND message_key = '" + id + "' ORDER BY id",
+                String.class);
+        assertThat(rows).hasSize(2);
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(askDashboard("GET", "/outbox"))
+                .contains("\"0-" + rows.get(0), "\"0-" + rows.get(1), "the workflow '" + id + "' does not exist")
+                .doesNotContain("early."));
+
+        assertThat(askDashboard("DELETE", "/outbox/0-" + rows.get(0))).isEqualTo("{\"found\":true}");
+        assertThat(askDashboard("POST", "/outbox/0-" + rows.get(1))).isEqualTo("{\"found\":true}");
+
+        assertThat(bank.result(id)).isEqualTo(">abearly.");
+        assertThat(List.of("0-" + rows.get(0), "0-" + rows.get(1), "9-1", "none"))
+                .allSatisfy(gone ->
+                        assertThat(askDashboard("POST", "/outbox/" + gone)).isEqualTo("{\"found\":false}"));
+        awaitEmptyOutbox();
+    }
+
+    private String askDashboard(String method, String path) {
+        return new String(
+                bank.dashboard().send(method, path, new byte[0]).block(LIMIT).body(), StandardCharsets.UTF_8);
     }
 
     @ParameterizedTest

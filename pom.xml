@@ -21,6 +21,7 @@
     <module>runtime</module>
     <module>testkit</module>
     <module>process-support</module>
+    <module>dashboard/pages</module>
     <module>control-plane</module>
     <module>components</module>
     <module>platform-starter/autoconfigure</module>
@@ -29,6 +30,7 @@
     <module>platform-starter/boot4-slim</module>
     <module>platform-starter/boot4</module>
     <module>platform-starter/test</module>
+    <module>dashboard/spring</module>
     <module>platform-starter/bom</module>
     <module>order-service</module>
     <module>client-service</module>
@@ -492,6 +494,16 @@
       <dependency>
         <groupId>dev.inlay</groupId>
         <artifactId>inlay-spring-boot-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
+        <artifactId>inlay-dashboard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
+        <artifactId>inlay-dashboard-pages</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -57,8 +57,8 @@
       <version>${zipkin-model.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.thymeleaf</groupId>
-      <artifactId>thymeleaf</artifactId>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-dashboard-pages</artifactId>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

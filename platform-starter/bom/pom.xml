@@ -42,6 +42,16 @@
       </dependency>
       <dependency>
         <groupId>dev.inlay</groupId>
+        <artifactId>inlay-dashboard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
+        <artifactId>inlay-dashboard-pages</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.inlay</groupId>
         <artifactId>inlay-spring</artifactId>
         <version>${project.version}</version>
       </dependency>

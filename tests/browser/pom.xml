@@ -33,6 +33,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- What the dashboard inside an application needs. The tests add these jars to a packaged sample. -->
+    <dependency>
+      <groupId>org.thymeleaf</groupId>
+      <artifactId>thymeleaf</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -49,6 +55,7 @@
           <argLine>${surefire.jvm}</argLine>
           <systemPropertyVariables>
             <inlay.root>${maven.multiModuleProjectDirectory}</inlay.root>
+            <inlay.version>${project.version}</inlay.version>
             <screenshots>${project.build.directory}/screenshots</screenshots>
           </systemPropertyVariables>
         </configuration>

@@ -21,7 +21,7 @@ sources_of() {
     echo "$packaging k8s/charts/inlay k8s/crds docs/errors docs/troubleshooting.md"
     for shared in annotation identity internal/file internal/text internal/yaml; do echo "runtime/src/main/java/dev/inlay/$shared"; done
     ;;
-  control-plane) echo "$packaging $libraries process-support" ;;
+  control-plane) echo "$packaging $libraries process-support dashboard/pages" ;;
   sidecar) echo "$packaging protocol runtime components process-support testkit" ;;
   order-service | client-service)
     echo "$libraries platform-starter/autoconfigure platform-starter/boot3-slim platform-starter/boot3"

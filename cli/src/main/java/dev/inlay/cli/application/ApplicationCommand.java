@@ -57,6 +57,14 @@ public abstract class ApplicationCommand {
             description = "Use the API on this local port, for a runtime that inlay run has not started.")
     private @Nullable Integer port;
 
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            scope = ScopeType.INHERIT,
+            description =
+                    "Use the application that serves its dashboard at this URL. The login is in INLAY_DASHBOARD_USERNAME and INLAY_DASHBOARD_PASSWORD, or INLAY_DASHBOARD_TOKEN.")
+    private @Nullable String url;
+
     protected ApplicationCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         this.terminal = terminal;
         this.environment = environment;
@@ -79,7 +87,9 @@ public abstract class ApplicationCommand {
 
     /** Runs an action with the application, and returns its exit code. Prints a failure and returns 1. */
     public final int execute(Action action) throws UsageException {
-        if (port != null) {
+        if (url != null) {
+            return executeAtUrl(action, url);
+        } else if (port != null) {
             return executeOnPort(action, port);
         } else if (kubernetes) {
             return ApiTunnel.execute(environment, terminal, namespace, appId, (id, api) -> execute(action, id, api));
@@ -104,8 +114,21 @@ public abstract class ApplicationCommand {
                 "Nothing answers on port " + number
                         + " (expected: the HTTP port of a sidecar, or of the starter with inlay.api.enabled=true)",
                 environment);
+        return executeAskingForId(action, api, "localhost:" + number);
+    }
+
+    private int executeAtUrl(Action action, String dashboard) throws UsageException {
+        if (appId != null || kubernetes || socketFolder != null || port != null) {
+            throw new UsageException(
+                    "--url chooses the application (expected: no --app-id, -k, -u or --dapr-http-port)");
+        }
+        return executeAskingForId(
+                action, ApiConnection.through(new DashboardClient(dashboard, environment)), dashboard);
+    }
+
+    private int executeAskingForId(Action action, ApiConnection api, String fallbackId) {
         try {
-            return execute(action, JsonApi.appIdOf(api).orElse("localhost:" + number), api);
+            return execute(action, JsonApi.appIdOf(api).orElse(fallbackId), api);
         } catch (FailedRequestException e) {
             return fail(e);
         }

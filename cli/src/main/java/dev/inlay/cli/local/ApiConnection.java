@@ -17,10 +17,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP API of a runtime, on a port of the loopback address or on a Unix domain socket. Thread-safe. */
+/** The HTTP API of a runtime, on a port of the loopback address, on a Unix domain socket, or through another transport. Thread-safe. */
 public final class ApiConnection {
 
-    private interface Transport {
+    /** Takes a request to the runtime, whatever the host and the port in its address are. */
+    public interface Transport {
         ApiResponse send(HttpRequest request, byte[] body) throws FailedRequestException;
     }
 
@@ -70,6 +71,10 @@ public final class ApiConnection {
                 throw new FailedRequestException("interrupted");
             }
         });
+    }
+
+    public static ApiConnection through(Transport transport) {
+        return new ApiConnection(0, Map.of(), transport);
     }
 
     /** @param folder as in {@code inlay run --unix-domain-socket} */

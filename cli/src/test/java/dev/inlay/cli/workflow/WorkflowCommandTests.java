@@ -167,6 +167,24 @@ class WorkflowCommandTests {
     }
 
     @Test
+    void aDashboardThatRefusesOrIsNoneIsExplained() {
+        String url = "--url=http://127.0.0.1:" + api.getAddress().getPort() + "/inlay/";
+        String metadata = "GET /inlay/api?path=%2Fv1.0%2Fmetadata";
+
+        responses.put(metadata, "302");
+        assertThat(inlay("workflow", "list", url).output()).contains("login page (expected: INLAY_DASHBOARD_USERNAME");
+        responses.put(metadata, "200 <html>");
+        assertThat(inlay("workflow", "list", url).output()).contains("/inlay is no dashboard");
+        responses.put(metadata, "200 {\"status\":200,\"body\":\"{}\"}");
+        responses.put("GET /inlay/api", "200 {\"fields\":{},\"mayChange\":false}");
+        assertThat(inlay("jobs", "pause", "report", url).output()).contains("This user may only read");
+        assertThat(requests).noneMatch(request -> request.startsWith("POST"));
+        assertThat(inlay("jobs", "list", "--url=https://ann:secret@shop").output())
+                .contains("--url is invalid")
+                .doesNotContain("secret");
+    }
+
+    @Test
     void aChildThatIsPurgedWithItsParentIsSkipped() {
         String child = "{\"instanceId\":\"child\",\"status\":\"FAILED\"}";
         String gone = "404 {\"errorCode\":\"ERR_INSTANCE_ID_NOT_FOUND\"}";

@@ -4,12 +4,10 @@ import dev.inlay.controlplane.dashboard.cluster.ClusterPlatform;
 import dev.inlay.controlplane.dashboard.cluster.OpenIdProvider;
 import dev.inlay.controlplane.dashboard.compose.ComposePlatform;
 import dev.inlay.controlplane.dashboard.instance.Actuator;
-import dev.inlay.controlplane.dashboard.instance.Fleet;
+import dev.inlay.controlplane.dashboard.instance.ActuatorTransport;
+import dev.inlay.controlplane.dashboard.instance.HttpTransport;
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.dashboard.instance.RuntimeApi;
-import dev.inlay.controlplane.dashboard.page.Dashboard;
 import dev.inlay.controlplane.dashboard.trace.SpanReceiver;
-import dev.inlay.controlplane.dashboard.trace.TraceStore;
 import dev.inlay.controlplane.dashboard.trace.ZipkinReader;
 import dev.inlay.controlplane.dashboard.viewer.ActuatorPlatform;
 import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
@@ -23,6 +21,11 @@ import dev.inlay.controlplane.process.HttpEndpoint;
 import dev.inlay.controlplane.process.LifecyclePhases;
 import dev.inlay.controlplane.process.ProcessExit;
 import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.instance.RuntimeTransport;
+import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.process.flag.ParsedFlags;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -73,6 +76,7 @@ class DashboardConfiguration {
             CommandLine line,
             EnvironmentVariables environment,
             ObjectProvider<KubernetesClient> client,
+            RuntimeTransport transport,
             RuntimeApi api,
             LoopResources loops,
             TimeSource time) {
@@ -90,10 +94,9 @@ class DashboardConfiguration {
             return ComposePlatform.create(flags, token(environment, created -> {}), port, time);
         }
         String token = token(environment, created -> LOG.info("Open {}", LocalAccess.link(port, created)));
-        Actuator actuator = api.actuator();
-        return actuator == null
-                ? new LocalPlatform(runs(flags, environment), token, port, time)
-                : ActuatorPlatform.create(actuator.url(), api, token, port, time);
+        return transport instanceof ActuatorTransport through
+                ? ActuatorPlatform.create(through.actuator().url(), api, token, port, time)
+                : new LocalPlatform(runs(flags, environment), token, port, time);
     }
 
     private static @Nullable OpenIdProvider provider(
@@ -139,18 +142,26 @@ class DashboardConfiguration {
     }
 
     @Bean
-    RuntimeApi runtimeApi(CommandLine line, LoopResources loops, TimeSource time, EnvironmentVariables environment) {
+    RuntimeApi runtimeApi(RuntimeTransport transport) {
+        return new RuntimeApi(transport);
+    }
+
+    @Bean
+    RuntimeTransport runtimeTransport(
+            CommandLine line, LoopResources loops, TimeSource time, EnvironmentVariables environment) {
         ParsedFlags flags = line.flags(Role.DASHBOARD);
         String actuator = flags.text("actuator-url");
         if (actuator.isEmpty()) {
-            return new RuntimeApi(loops, time, environment.getOrDefault("DAPR_API_TOKEN", ""));
+            return new HttpTransport(loops, time, environment.getOrDefault("DAPR_API_TOKEN", ""));
         }
         try {
             if (isInCluster(flags) || isInCompose(flags)) {
                 throw new IllegalArgumentException(
                         "--actuator-url shows one application (expected: neither --mode=kubernetes nor --compose-services)");
             }
-            return new RuntimeApi(loops, time, new Actuator(actuator, name -> environment.getOrDefault(name, "")));
+            return new ActuatorTransport(
+                    new HttpTransport(loops, time, ""),
+                    new Actuator(actuator, name -> environment.getOrDefault(name, "")));
         } catch (IllegalArgumentException e) {
             throw new StartupException(Role.DASHBOARD.scope(), String.valueOf(e.getMessage()), e);
         }
@@ -207,7 +218,7 @@ class DashboardConfiguration {
                 "the dashboard",
                 address(line, line.port(Role.DASHBOARD)),
                 LifecyclePhases.ROLES,
-                Dashboard.routes(fleet, api, traces, time, platform.access())::addTo,
+                new PageServer(Dashboard.routes(fleet, api, traces, time), platform.access())::addTo,
                 loops);
     }
 

@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.dashboard;
 
-import dev.inlay.controlplane.dashboard.instance.Fleet;
 import dev.inlay.controlplane.dashboard.viewer.Platform;
 import dev.inlay.controlplane.process.LifecyclePhases;
+import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
-import dev.inlay.controlplane.dashboard.manifest.MaskedManifest;
+import dev.inlay.dashboard.internal.manifest.MaskedManifest;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -22,7 +21,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 
-/** The pages for jobs and queues, with the work of {@code Letters.java}. They go through Actuator, which permits the fewest routes. */
+/** The pages for jobs and queues, with the work of {@code Letters.java}. The application serves them itself. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 abstract class JobPageCases {
@@ -31,7 +30,6 @@ abstract class JobPageCases {
 
     private final Browser browser;
     private final int applicationPort;
-    private Samples dashboard;
     private String address;
 
     JobPageCases(Browser browser, int applicationPort) {
@@ -40,16 +38,9 @@ abstract class JobPageCases {
     }
 
     @BeforeAll
-    void startDashboard(@TempDir Path home) throws IOException {
-        dashboard = Samples.cli(home, "dashboard", "--actuator", "http://localhost:" + applicationPort + "/actuator");
-        String link = dashboard.awaitLink("Dashboard");
-        address = link.substring(0, link.indexOf("/login"));
-        browser.driver().get(link);
-    }
-
-    @AfterAll
-    void stopDashboard() {
-        dashboard.close();
+    void signIn() {
+        address = "http://localhost:" + applicationPort + "/inlay";
+        browser.driver().get(address + "/login?t=" + RefundService.TOKEN);
     }
 
     /** Loads a page until the elements have the texts. */
@@ -100,6 +91,11 @@ abstract class JobPageCases {
         "jobs-empty, /jobs?view=failed&text=none, No failed job, 390, light",
         "job, /job?name=Letters.collect, Throughput, 1440, light",
         "job-empty, /job?name=remind-*, The history has none, 390, light",
+        "outbox, /outbox, No event or signal was rejected, 390, light",
+        "embedded-application, /applications/returns, Members, 1440, light",
+        "embedded-components, /components, statestore, 1440, light",
+        "embedded-topics, /topics, Topics, 1440, light",
+        "embedded-workflow, /workflow?app=returns&id=audit-1, Audit, 1440, light",
         "queues, /queues, 1 of at most 1, 1440, light"
     })
     void everyPageIsFitForEveryone(String name, String path, String text, int width, String scheme) throws IOException {
@@ -164,6 +160,39 @@ abstract class JobPageCases {
         submit("cancel");
 
         open("/job?name=Letters.archive", "#runs .badge", "cancelled");
+    }
+
+    @Test
+    void aCommandChangesAWorkflowThroughTheDashboardAndItsOpenPageFollows(@TempDir Path home) throws IOException {
+        open("/workflow?app=returns&id=audit-1", ".title .badge", "running");
+
+        Samples.cli(home, "workflow", "suspend", "audit-1", "--url", address).awaitSuccess();
+        awaitText(".title .badge", "suspended");
+        Samples.cli(home, "workflow", "resume", "audit-1", "--url", address).awaitSuccess();
+        awaitText(".title .badge", "running");
+
+        assertThat(find("#stale").isDisplayed()).isFalse();
+        assertThat(Samples.cli(home, "jobs", "methods", "--url", address).awaitSuccess())
+                .contains("Letters.send");
+    }
+
+    @Test
+    void throughActuatorAMethodIsPausedAndResumed(@TempDir Path home) throws IOException {
+        String embedded = address;
+        try (Samples dashboard =
+                Samples.cli(home, "dashboard", "--actuator", "http://localhost:" + applicationPort + "/actuator")) {
+            String link = dashboard.awaitLink("Dashboard");
+            address = link.substring(0, link.indexOf("/login"));
+            browser.driver().get(link);
+
+            open("/job?name=Letters.collect", "main", "Throughput");
+            submit("pause");
+            submit("resume");
+            open("/applications/returns", "main", "Members");
+            browser.driver().get("about:blank");
+        } finally {
+            address = embedded;
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -22,6 +23,9 @@ final class RefundService {
 
     static final String STARTED = "The refunds have started";
 
+    /** Of the dashboard that the application serves itself. */
+    static final String TOKEN = "token-of-the-refunds";
+
     private static final List<String> SOURCES = List.of("Refunds.java", "Letters.java");
     private static final String PACKAGE = "dev/inlay/samples/order";
 
@@ -30,13 +34,18 @@ final class RefundService {
     /** Returns the template for {@code inlay run}. */
     static String build(Path folder, int port) throws IOException {
         Path jar = Files.copy(Samples.artifact("order-service/target/order-service.jar"), folder.resolve("app.jar"));
-        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+        try (FileSystem content = FileSystems.newFileSystem(jar, Map.of("noCompression", true))) {
             List<String> libraries = new ArrayList<>();
             for (Path library : filesIn(content.getPath("BOOT-INF/lib"))) {
                 String name = library.getFileName().toString();
                 if (name.startsWith("inlay-") || name.startsWith("spring-") || name.startsWith("react")) {
                     libraries.add(Files.copy(library, folder.resolve(name)).toString());
                 }
+            }
+            for (Path library : dashboardLibraries()) {
+                Files.copy(
+                        library,
+                        content.getPath("BOOT-INF/lib", library.getFileName().toString()));
             }
             for (String source : SOURCES) {
                 compile(source, folder, libraries);
@@ -58,7 +67,22 @@ final class RefundService {
                 env:
                   MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE: health,inlaydashboard
                   MANAGEMENT_ENDPOINT_INLAYDASHBOARD_ACCESS: unrestricted
-            """.formatted(folder, port);
+                  INLAY_DASHBOARD_ENABLED: "true"
+                  INLAY_DASHBOARD_TOKEN: %s
+            """.formatted(folder, port, TOKEN);
+    }
+
+    private static List<Path> dashboardLibraries() {
+        String version = System.getProperty("inlay.version");
+        return Stream.concat(
+                        Stream.of("spring/target/inlay-dashboard", "pages/target/inlay-dashboard-pages")
+                                .map(name -> Samples.artifact("dashboard/" + name + "-" + version + ".jar")),
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                                .map(Path::of)
+                                .filter(jar -> jar.getFileName()
+                                        .toString()
+                                        .matches("(thymeleaf|attoparser|unbescape|ognl|javassist)-.*")))
+                .toList();
     }
 
     private static void compile(String name, Path folder, List<String> libraries) throws IOException {

@@ -62,6 +62,9 @@ final class Samples implements AutoCloseable {
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(output.toFile());
         builder.environment().put("HOME", home.toString());
+        if (command.contains("--url")) {
+            builder.environment().put("INLAY_DASHBOARD_TOKEN", RefundService.TOKEN);
+        }
         return new Samples(builder.start(), output);
     }
 
@@ -93,6 +96,15 @@ final class Samples implements AutoCloseable {
             throw new IllegalStateException(output());
         }
         return link.group();
+    }
+
+    /** Waits until the command has succeeded, and returns its output. */
+    String awaitSuccess() {
+        await().atMost(LIMIT).until(() -> !process.isAlive());
+        if (process.exitValue() != 0) {
+            throw new IllegalStateException(output());
+        }
+        return output();
     }
 
     private String output() {

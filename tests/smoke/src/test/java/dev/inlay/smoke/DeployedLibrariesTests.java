@@ -104,6 +104,8 @@ class DeployedLibrariesTests {
                         "inlay-spring-boot4-starter",
                         "inlay-spring-boot4-starter-slim",
                         "inlay-spring-boot-test",
+                        "inlay-dashboard",
+                        "inlay-dashboard-pages",
                         "inlay-sqlite-driver",
                         "inlay-components",
                         "inlay-component-crypto",

@@ -47,7 +47,7 @@ final class RouteEntries {
 
     static Entries dashboard() throws ReflectiveOperationException {
         // No page is shown, so the sources of their content are not needed.
-        Object routes = Internals.call("dev.inlay.controlplane.dashboard.page.Dashboard", "routes", new Object[5]);
+        Object routes = Internals.call("dev.inlay.dashboard.internal.page.Dashboard", "routes", new Object[4]);
         Entries entries = new Entries();
         for (Object page : Internals.<List<?>>read(routes, "pages")) {
             entries.add(withoutParameterNames(Internals.call(page, "path")) + "?format=json GET");

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
+import dev.inlay.dashboard.internal.instance.Instance;
 
 /**
  * A pod with an application and its runtime.

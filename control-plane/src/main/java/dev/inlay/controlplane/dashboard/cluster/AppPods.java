@@ -2,7 +2,7 @@ package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.controlplane.annotation.Annotation;
 import dev.inlay.controlplane.annotation.PodAnnotations;
-import dev.inlay.controlplane.dashboard.instance.Instance;
+import dev.inlay.dashboard.internal.instance.Instance;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

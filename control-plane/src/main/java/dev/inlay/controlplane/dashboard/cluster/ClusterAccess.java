@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.controlplane.dashboard.cluster.Sessions.Session;
-import dev.inlay.controlplane.dashboard.viewer.Access;
-import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
-import dev.inlay.controlplane.dashboard.viewer.Secrets;
 import dev.inlay.controlplane.flag.Role;
+import dev.inlay.dashboard.internal.viewer.Access;
+import dev.inlay.dashboard.internal.viewer.Secrets;
+import dev.inlay.dashboard.internal.viewer.TokenAccess;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -172,7 +172,7 @@ final class ClusterAccess implements Access {
             return initiator == Initiator.OWN_PAGE || initiator == Initiator.PROGRAM;
         }
         Session current = sessions.find(COOKIE.in(headers));
-        return LocalAccess.isForThisMachine(headers)
+        return TokenAccess.isForThisMachine(headers)
                 && (current == null || current.reader().user().name().equals(user));
     }
 

@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.viewer.Access;
 import dev.inlay.controlplane.dashboard.viewer.Platform;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.log.Logs;
-import dev.inlay.controlplane.dashboard.manifest.AppManifests;
-import dev.inlay.controlplane.dashboard.viewer.ControlPlaneState;
-import dev.inlay.controlplane.dashboard.viewer.Viewer;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.log.Logs;
+import dev.inlay.dashboard.internal.manifest.AppManifests;
+import dev.inlay.dashboard.internal.viewer.ControlPlaneState;
+import dev.inlay.dashboard.internal.viewer.Viewer;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

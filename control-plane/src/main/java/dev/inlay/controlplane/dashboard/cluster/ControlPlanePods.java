@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.viewer.ControlPlaneState;
+import dev.inlay.dashboard.internal.viewer.ControlPlaneState;
 import dev.inlay.identity.Pem;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.viewer.Secrets;
+import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Map;

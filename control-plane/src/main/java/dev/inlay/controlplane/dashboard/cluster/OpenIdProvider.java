@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.viewer.Access.Login;
-import dev.inlay.controlplane.dashboard.viewer.Access.RefusedException;
-import dev.inlay.controlplane.dashboard.viewer.Secrets;
+import dev.inlay.dashboard.internal.viewer.Access.Login;
+import dev.inlay.dashboard.internal.viewer.Access.RefusedException;
+import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.internal.http.ResponseBodies;
 import dev.inlay.internal.oauth.ProviderConfiguration;
 import dev.inlay.internal.oauth.TokenForm;

@@ -1,10 +1,10 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
 import dev.inlay.controlplane.dashboard.log.LineParser;
-import dev.inlay.controlplane.dashboard.log.LogLine;
-import dev.inlay.controlplane.dashboard.log.LogQuery;
 import dev.inlay.controlplane.kubernetes.KubernetesClients;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.log.LogLine;
+import dev.inlay.dashboard.internal.log.LogQuery;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.DateTimeException;
@@ -47,7 +47,7 @@ final class PodLogs {
         this.time = time;
     }
 
-    /** As {@link dev.inlay.controlplane.dashboard.log.Logs#find}, in the logs of some pods. */
+    /** As {@link dev.inlay.dashboard.internal.log.Logs#find}, in the logs of some pods. */
     List<LogLine> find(List<AppPod> pods, LogQuery query, int limit) {
         List<AppPod> latest = pods.stream()
                 .filter(pod -> isOf(pod.instance(), query.appId()))

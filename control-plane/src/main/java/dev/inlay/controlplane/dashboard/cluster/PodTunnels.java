@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
+import dev.inlay.dashboard.internal.instance.Instance;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import java.io.IOException;
 import java.net.InetAddress;

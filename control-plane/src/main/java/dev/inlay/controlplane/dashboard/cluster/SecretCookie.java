@@ -1,6 +1,6 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
-import dev.inlay.controlplane.dashboard.viewer.Access.RefusedException;
+import dev.inlay.dashboard.internal.viewer.Access.RefusedException;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.inlay.controlplane.dashboard.compose;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.instance.LocalProcess;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.LocalProcess;
 import dev.inlay.time.TimeSource;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

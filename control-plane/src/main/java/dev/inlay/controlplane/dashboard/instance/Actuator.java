@@ -2,7 +2,7 @@ package dev.inlay.controlplane.dashboard.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.controlplane.dashboard.instance.RuntimeApi.Answer;
+import dev.inlay.dashboard.internal.instance.RuntimeApi.Answer;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.URI;

@@ -1,4 +1,4 @@
-/** The running applications, and what their runtimes say about themselves. */
+/** How the control plane finds and reaches the running applications. */
 @NullMarked
 package dev.inlay.controlplane.dashboard.instance;
 

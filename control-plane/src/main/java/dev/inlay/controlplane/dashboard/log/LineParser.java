@@ -1,5 +1,6 @@
 package dev.inlay.controlplane.dashboard.log;
 
+import dev.inlay.dashboard.internal.log.LogLine;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;

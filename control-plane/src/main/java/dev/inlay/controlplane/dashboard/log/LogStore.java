@@ -1,5 +1,8 @@
 package dev.inlay.controlplane.dashboard.log;
 
+import dev.inlay.dashboard.internal.log.LogLine;
+import dev.inlay.dashboard.internal.log.LogQuery;
+import dev.inlay.dashboard.internal.log.Logs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

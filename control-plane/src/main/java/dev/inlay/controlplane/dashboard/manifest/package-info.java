@@ -1,4 +1,4 @@
-/** The manifests of the running applications, without their secrets. */
+/** Reads the manifests of the applications on one machine. */
 @NullMarked
 package dev.inlay.controlplane.dashboard.manifest;
 

@@ -3,6 +3,7 @@ package dev.inlay.controlplane.dashboard.trace;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import dev.inlay.dashboard.internal.trace.Span;
 import dev.inlay.protocol.otlp.Attribute;
 import dev.inlay.protocol.otlp.OtlpSpan;
 import dev.inlay.protocol.otlp.ResourceSpans;

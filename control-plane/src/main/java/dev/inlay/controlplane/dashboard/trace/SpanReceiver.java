@@ -1,6 +1,8 @@
 package dev.inlay.controlplane.dashboard.trace;
 
 import dev.inlay.controlplane.process.RequestBody;
+import dev.inlay.dashboard.internal.trace.Span;
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.internal.memory.MemoryBudget;
 import dev.inlay.internal.memory.MemoryLimitException;
 import dev.inlay.internal.memory.Reservation;

@@ -1,4 +1,4 @@
-/** Spans that applications send, kept in memory. */
+/** Receives spans, or copies them from Zipkin. */
 @NullMarked
 package dev.inlay.controlplane.dashboard.trace;
 

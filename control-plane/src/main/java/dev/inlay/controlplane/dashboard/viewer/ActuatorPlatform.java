@@ -1,9 +1,9 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.instance.RuntimeApi;
 import dev.inlay.controlplane.flag.Role;
 import dev.inlay.controlplane.process.StartupException;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.time.TimeSource;
 import java.net.URI;
 import java.util.List;

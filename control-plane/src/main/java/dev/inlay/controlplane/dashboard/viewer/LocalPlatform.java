@@ -1,12 +1,14 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
-import dev.inlay.controlplane.dashboard.instance.AppControl;
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.instance.LocalProcess;
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
+import dev.inlay.controlplane.dashboard.instance.RunControl;
 import dev.inlay.controlplane.dashboard.log.LogFollower;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
+import dev.inlay.dashboard.internal.instance.AppControl;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.LocalProcess;
+import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.time.TimeSource;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ public final class LocalPlatform implements Platform {
         this(
                 runs::instances,
                 () -> logFiles(runs),
-                new AppControl(runs),
+                new RunControl(runs),
                 viewer -> new LocalAccess(viewer, token, port),
                 time);
     }

@@ -1,10 +1,11 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
-import dev.inlay.controlplane.dashboard.instance.AppControl;
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.log.Logs;
-import dev.inlay.controlplane.dashboard.manifest.AppManifests;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
+import dev.inlay.dashboard.internal.instance.AppControl;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.log.Logs;
+import dev.inlay.dashboard.internal.manifest.AppManifests;
+import dev.inlay.dashboard.internal.viewer.Viewer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Function;

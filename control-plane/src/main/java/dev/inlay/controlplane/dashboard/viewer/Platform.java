@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.dashboard.viewer;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.viewer.Access;
 import java.net.InetSocketAddress;
 import java.util.List;
 

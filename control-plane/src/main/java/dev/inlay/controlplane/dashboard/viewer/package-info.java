@@ -1,4 +1,4 @@
-/** Who uses the dashboard, and what they can reach. */
+/** The dashboard on one machine, and who may use it there. */
 @NullMarked
 package dev.inlay.controlplane.dashboard.viewer;
 

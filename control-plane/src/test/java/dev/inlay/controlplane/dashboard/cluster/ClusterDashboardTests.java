@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.controlplane.dashboard.instance.Fleet;
-import dev.inlay.controlplane.dashboard.instance.RuntimeApi;
-import dev.inlay.controlplane.dashboard.page.Dashboard;
-import dev.inlay.controlplane.dashboard.trace.TraceStore;
+import dev.inlay.controlplane.dashboard.PageServer;
+import dev.inlay.controlplane.dashboard.instance.HttpTransport;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.time.TimeSource;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -86,13 +88,15 @@ class ClusterDashboardTests {
                 time);
         platform.start();
         await().atMost(LIMIT).until(() -> platform.instances().size() == 2);
-        RuntimeApi api = new RuntimeApi(loops, time, "");
+        RuntimeApi api = new RuntimeApi(new HttpTransport(loops, time, ""));
         Fleet fleet = new Fleet(platform::instances, api, time);
         fleet.refresh().block(LIMIT);
         dashboard = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
-                .route(Dashboard.routes(fleet, api, new TraceStore(1000), time, platform.access())::addTo)
+                .route(
+                        new PageServer(Dashboard.routes(fleet, api, new TraceStore(1000), time), platform.access())
+                                ::addTo)
                 .bindNow();
     }
 

@@ -3,7 +3,7 @@ package dev.inlay.controlplane.dashboard.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.inlay.controlplane.dashboard.instance.Instance;
+import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.time.TimeSource;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;

@@ -2,7 +2,11 @@ package dev.inlay.controlplane.dashboard.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.controlplane.dashboard.instance.InstanceState.Health;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.InstanceState;
+import dev.inlay.dashboard.internal.instance.InstanceState.Health;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.time.TimeSource;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -33,7 +37,8 @@ class FleetTests {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
-    private final RuntimeApi api = new RuntimeApi(LoopResources.create("test"), TimeSource.system(), "");
+    private final RuntimeApi api =
+            new RuntimeApi(new HttpTransport(LoopResources.create("test"), TimeSource.system(), ""));
     private final DisposableServer server =
             HttpServer.create().host("127.0.0.1").port(0).handle(this::answer).bindNow();
 

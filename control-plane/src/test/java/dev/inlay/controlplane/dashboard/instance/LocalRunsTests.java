@@ -2,6 +2,7 @@ package dev.inlay.controlplane.dashboard.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.dashboard.internal.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

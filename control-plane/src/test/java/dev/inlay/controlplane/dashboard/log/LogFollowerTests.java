@@ -2,6 +2,8 @@ package dev.inlay.controlplane.dashboard.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.dashboard.internal.log.LogLine;
+import dev.inlay.dashboard.internal.log.LogQuery;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,19 +5,22 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.controlplane.dashboard.instance.AppControl;
-import dev.inlay.controlplane.dashboard.instance.Fleet;
-import dev.inlay.controlplane.dashboard.instance.Instance;
-import dev.inlay.controlplane.dashboard.instance.LocalProcess;
+import dev.inlay.controlplane.dashboard.PageServer;
+import dev.inlay.controlplane.dashboard.instance.HttpTransport;
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.dashboard.instance.RuntimeApi;
+import dev.inlay.controlplane.dashboard.instance.RunControl;
 import dev.inlay.controlplane.dashboard.log.LogFollower;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
 import dev.inlay.controlplane.dashboard.trace.SpanReceiver;
-import dev.inlay.controlplane.dashboard.trace.TraceStore;
 import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
 import dev.inlay.controlplane.dashboard.viewer.LocalViewer;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.LocalProcess;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.internal.memory.MemoryBudget;
 import dev.inlay.internal.memory.Reservation;
 import dev.inlay.time.TimeSource;
@@ -29,10 +32,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.netty.ByteBufFlux;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.client.HttpClient;
@@ -82,19 +82,20 @@ class DashboardPagesTests {
                 new LocalProcess(
                         "test", "/", List.of("java"), log, List.of(HostileRuntime.manifests(folder)), List.of()));
         TimeSource time = TimeSource.system();
-        RuntimeApi api = new RuntimeApi(LoopResources.create("test"), time, "");
+        RuntimeApi api = new RuntimeApi(new HttpTransport(LoopResources.create("test"), time, ""));
         fleet = new Fleet(() -> List.of(instance), api, time);
         LogStore logs = new LogStore(1 << 20);
         new LogFollower(logs, time).read(Map.of(log, EVIL));
         TraceStore traces = new TraceStore(1 << 20);
-        PageRoutes pages = Dashboard.routes(fleet, api, traces, time, new LocalAccess(viewer(logs), TOKEN, 1));
+        PageServer pages =
+                new PageServer(Dashboard.routes(fleet, api, traces, time), new LocalAccess(viewer(logs), TOKEN, 1));
         SpanReceiver spans = new SpanReceiver(traces, sender -> "");
         dashboard = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
                 .route(routes -> {
-                    pages.addTo(routes);
                     spans.addTo(routes);
+                    pages.addTo(routes);
                 })
                 .bindNow();
         fleet.refresh().block(LIMIT);
@@ -103,7 +104,7 @@ class DashboardPagesTests {
 
     private LocalViewer viewer(LogStore logs) {
         return new LocalViewer(
-                logs, new LocalManifests(TimeSource.system()), new AppControl(new LocalRuns(folder, process -> true)));
+                logs, new LocalManifests(TimeSource.system()), new RunControl(new LocalRuns(folder, process -> true)));
     }
 
     @AfterEach
@@ -284,7 +285,7 @@ class DashboardPagesTests {
 
     @Test
     void failedTriggersAreRetriedOrDiscarded() {
-        String page = "/applications/" + Links.encode(EVIL);
+        String page = "/applications/" + encoded(EVIL);
         assertThat(get(page).body()).contains("value=\"5f0c\"", "Retry all 2").doesNotContain(EVIL);
         String form = "app=" + encoded(EVIL) + "&token=" + formToken();
 
@@ -475,31 +476,6 @@ class DashboardPagesTests {
 
         assertThat(send(HttpMethod.POST, "/api/v2/spans", Map.of(), "[]").status())
                 .isEqualTo(202);
-    }
-
-    @Test
-    void aPageMayTakeItsTimeWithoutHoldingUpOthers() {
-        Page page = new Page(
-                "/slow",
-                "message",
-                parameters -> Mono.fromSupplier(
-                        () -> Map.of("title", "slow", "text", "holds up: " + Schedulers.isInNonBlockingThread())));
-        PageRoutes pages = new PageRoutes(
-                List.of(page),
-                List.of(),
-                new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of("telemetry")),
-                new LocalAccess(viewer(new LogStore(1)), TOKEN, 1),
-                json,
-                TimeSource.system());
-        dashboard.disposeNow(Duration.ofMinutes(1));
-        dashboard = HttpServer.create()
-                .host("127.0.0.1")
-                .port(0)
-                .route(pages::addTo)
-                .bindNow();
-
-        assertThat(get("/slow").body()).contains("holds up: false");
-        assertThat(follow("/slow")).contains("holds up: false");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.inlay.controlplane.dashboard.page;
 
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -150,7 +151,10 @@ final class HostileRuntime implements AutoCloseable {
                 {"data_base64":"AQI=","metadata":{}}]}\
                 """.formatted(TEXT);
         } else if (path.endsWith("/keys")) {
-            String prefix = Parameters.ofQuery(uri).getOrDefault("prefix", "");
+            String prefix = new QueryStringDecoder(uri)
+                    .parameters()
+                    .getOrDefault("prefix", List.of(""))
+                    .get(0);
             String key = prefix.endsWith("||") ? prefix + (prefix.equals(TEXT + "||") ? TEXT + "||" : "") : "";
             return "{\"keys\":[\"" + key + TEXT + "\"]}";
         }

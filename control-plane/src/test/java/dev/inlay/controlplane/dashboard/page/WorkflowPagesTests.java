@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inlay.controlplane.dashboard.instance.AppControl;
-import dev.inlay.controlplane.dashboard.instance.Fleet;
-import dev.inlay.controlplane.dashboard.instance.Instance;
+import dev.inlay.controlplane.dashboard.PageServer;
+import dev.inlay.controlplane.dashboard.instance.HttpTransport;
 import dev.inlay.controlplane.dashboard.instance.LocalRuns;
-import dev.inlay.controlplane.dashboard.instance.RuntimeApi;
+import dev.inlay.controlplane.dashboard.instance.RunControl;
 import dev.inlay.controlplane.dashboard.log.LogStore;
 import dev.inlay.controlplane.dashboard.manifest.LocalManifests;
-import dev.inlay.controlplane.dashboard.trace.TraceStore;
 import dev.inlay.controlplane.dashboard.viewer.LocalAccess;
 import dev.inlay.controlplane.dashboard.viewer.LocalViewer;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,11 +88,12 @@ class WorkflowPagesTests {
         answers.put("/v1.0/healthz", "200 ");
         answers.put("/v1.0/metadata", "200 {'workflows':{'connectedWorkers':1}}");
         TimeSource time = TimeSource.system();
-        RuntimeApi api = new RuntimeApi(loops, time, "");
+        RuntimeApi api = new RuntimeApi(new HttpTransport(loops, time, ""));
         Fleet fleet = new Fleet(() -> List.of(instance("closed", 0), instance("shop", runtime.port())), api, time);
         LocalViewer viewer = new LocalViewer(
-                new LogStore(1), new LocalManifests(time), new AppControl(new LocalRuns(folder, process -> true)));
-        PageRoutes pages = Dashboard.routes(fleet, api, new TraceStore(1), time, new LocalAccess(viewer, "secret", 1));
+                new LogStore(1), new LocalManifests(time), new RunControl(new LocalRuns(folder, process -> true)));
+        PageServer pages = new PageServer(
+                Dashboard.routes(fleet, api, new TraceStore(1), time), new LocalAccess(viewer, "secret", 1));
         dashboard = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
@@ -177,7 +182,7 @@ class WorkflowPagesTests {
                 .atZone(ZoneId.systemDefault())
                 .toInstant();
         String search = SEARCH + "?name=A%26B&status=FAILED&tag=a%3D1%2C2&tag=b%3D3&createdAfter="
-                + Links.encode(from.toString()) + "&limit=50";
+                + from.toString().replace(":", "%3A") + "&limit=50";
         assertThat(first.at("/filter/app").asText()).as("the one with a worker").isEqualTo("shop");
         assertThat(reads).containsExactly(search, search + "&pageToken=t%2B1");
         assertThat(get("/workflows?from=soon").body()).contains("is no time (expected:");
@@ -204,7 +209,7 @@ class WorkflowPagesTests {
                 "200 {'instances':[{'instanceId':'E','name':'E','status':'E','tags':{'E':'E'}," + TIMES + "}]}");
         answers.replaceAll((path, answer) -> answer.replace("'E'", "'" + EVIL + "'"));
 
-        assertThat(List.of(get(PAGE), get("/workflows?name=" + Links.encode(EVIL))))
+        assertThat(List.of(get(PAGE), get("/workflows?name=" + URLEncoder.encode(EVIL, StandardCharsets.UTF_8))))
                 .allSatisfy(page -> {
                     assertThat(page.status()).as(page.body()).isEqualTo(200);
                     assertThat(page.body()).contains("&lt;img src=x").doesNotContain("<img src=x");

@@ -3,6 +3,10 @@ package dev.inlay.controlplane.dashboard.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.inlay.dashboard.internal.trace.Span;
+import dev.inlay.dashboard.internal.trace.SpanQuery;
+import dev.inlay.dashboard.internal.trace.Trace;
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.protocol.otlp.OtlpSpan;
 import dev.inlay.protocol.otlp.ResourceSpans;
 import dev.inlay.protocol.otlp.ScopeSpans;

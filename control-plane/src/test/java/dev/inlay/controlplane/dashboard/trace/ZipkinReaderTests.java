@@ -2,6 +2,7 @@ package dev.inlay.controlplane.dashboard.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.dashboard.internal.trace.TraceStore;
 import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

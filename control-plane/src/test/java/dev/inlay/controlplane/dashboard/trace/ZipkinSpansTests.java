@@ -3,6 +3,7 @@ package dev.inlay.controlplane.dashboard.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.inlay.dashboard.internal.trace.Span;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

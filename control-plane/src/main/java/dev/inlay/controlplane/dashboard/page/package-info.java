@@ -1,5 +1,0 @@
-/** The pages of the dashboard: what they show, as documents, and how they are served. */
-@NullMarked
-package dev.inlay.controlplane.dashboard.page;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Who calls whom, how often and how fast, computed from the metrics of the runtimes. No clock, thread or socket. */
-@NullMarked
-package dev.inlay.controlplane.dashboard.traffic;
-
-import org.jspecify.annotations.NullMarked;

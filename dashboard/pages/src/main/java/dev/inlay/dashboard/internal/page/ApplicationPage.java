@@ -1,0 +1,234 @@
+package dev.inlay.dashboard.internal.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inlay.dashboard.internal.instance.AppControl;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.InstanceState;
+import dev.inlay.dashboard.internal.instance.RuntimeApiException;
+import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
+import dev.inlay.dashboard.internal.traffic.Edge;
+import dev.inlay.dashboard.internal.traffic.PolicyActivity;
+import dev.inlay.dashboard.internal.viewer.Viewer;
+import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.job.internal.DeclaredJobs;
+import dev.inlay.time.TimeSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import reactor.core.publisher.Mono;
+
+/** One application: its instances, calls, policies, jobs, components, subscriptions and actors. */
+final class ApplicationPage {
+
+    private static final int MAX_FAILED_TRIGGERS = 20;
+    private static final int MAX_JOBS = 10;
+
+    private final Fleet fleet;
+    private final RuntimeReader runtimes;
+    private final TimeSource time;
+
+    /**
+     * The model.
+     *
+     * @param problems the components that it cannot use
+     * @param calls its calls, and those of others to it
+     * @param charts the same in the last minutes
+     * @param resources what its manifests describe, and components without a manifest
+     * @param actors the number of active actors of all its instances
+     * @param members of its cluster, if the dashboard shows only this application
+     */
+    record Model(
+            String id,
+            List<InstanceState> instances,
+            List<Problem> problems,
+            List<Edge> calls,
+            Chart.Calls charts,
+            Collection<PolicyActivity> policies,
+            List<ScheduledJob> jobs,
+            FailedTriggers failedTriggers,
+            List<Resource> resources,
+            List<RuntimeMetadata.Subscription> subscriptions,
+            List<RuntimeMetadata.ActorType> actors,
+            List<Member> members) {}
+
+    /** @param isSelf whether it has answered */
+    record Member(String appId, String address, boolean isSelf, boolean isServing, int actorTypes) {}
+
+    /** A component, or another resource with its kind as type. */
+    record Resource(String name, String type, String version, boolean isUsable) {}
+
+    ApplicationPage(Fleet fleet, RuntimeReader runtimes, TimeSource time) {
+        this.fleet = fleet;
+        this.runtimes = runtimes;
+        this.time = time;
+    }
+
+    Mono<Model> model(Parameters parameters) {
+        String id = parameters.raw("id");
+        Viewer viewer = parameters.viewer();
+        List<InstanceState> all = fleet.states(viewer::sees);
+        List<InstanceState> instances = all.stream()
+                .filter(state -> state.instance().appId().equals(id))
+                .toList();
+        AppControl control = parameters.viewer().control();
+        if (instances.isEmpty() && (control == null || !control.isKnown(id))) {
+            throw new Page.NotFoundException(
+                    "No application '" + id + "' is running here. The overview shows those that are.");
+        }
+        return Mono.zip(
+                        ComponentUses.find(runtimes, viewer, instances),
+                        readJobs(parameters, instances),
+                        ask(
+                                viewer,
+                                instances,
+                                FailedTriggers.PATH + "?limit=" + MAX_FAILED_TRIGGERS,
+                                FailedTriggers::read,
+                                FailedTriggers.NONE),
+                        !runtimes.api().isSingleApplication()
+                                ? Mono.just(List.<Member>of())
+                                : ask(viewer, instances, "/members", ApplicationPage::members, List.<Member>of()))
+                .map(found ->
+                        model(id, all, instances, found.getT1().all(), found.getT2(), found.getT3(), found.getT4()));
+    }
+
+    /** The page shows the first jobs only. Its JSON has all of them, as does the page if the runtime or the scheduler cannot search. */
+    private Mono<List<ScheduledJob>> readJobs(Parameters parameters, List<InstanceState> instances) {
+        Viewer viewer = parameters.viewer();
+        Mono<List<ScheduledJob>> all = ask(viewer, instances, "/v1.0-alpha1/jobs", this::jobs, List.of());
+        if (parameters.text("format").equals("json")) {
+            return all;
+        }
+        return Mono.justOrEmpty(healthiest(instances))
+                .flatMap(state -> runtimes.get(
+                        viewer, state.instance(), "/v1.0-alpha1/jobs/-/search?kind=named&limit=" + MAX_JOBS))
+                .map(this::jobs)
+                .onErrorResume(RuntimeApiException.class, refusal -> all)
+                .onErrorComplete()
+                .defaultIfEmpty(List.of());
+    }
+
+    private static Optional<InstanceState> healthiest(List<InstanceState> instances) {
+        return instances.stream()
+                .filter(state -> state.health() != InstanceState.Health.SILENT)
+                .min(Comparator.comparing(InstanceState::health));
+    }
+
+    private static Model model(
+            String id,
+            List<InstanceState> all,
+            List<InstanceState> instances,
+            List<ComponentUse> uses,
+            List<ScheduledJob> jobs,
+            FailedTriggers failedTriggers,
+            List<Member> members) {
+        Predicate<Edge> isOwn = call ->
+                call.from().equals(id) || (!call.isToComponent() && call.to().equals(id));
+        return new Model(
+                id,
+                instances,
+                uses.stream()
+                        .filter(use -> !use.problem().isEmpty())
+                        .map(ComponentPages::problem)
+                        .toList(),
+                Traffic.merged(all).stream().filter(isOwn).toList(),
+                Chart.Calls.of(all, isOwn),
+                policies(instances),
+                jobs,
+                failedTriggers,
+                uses.stream()
+                        .map(use -> new Resource(
+                                use.name(),
+                                use.type(),
+                                use.version(),
+                                use.problem().isEmpty()))
+                        .distinct()
+                        .sorted(Comparator.comparing(Resource::type).thenComparing(Resource::name))
+                        .toList(),
+                distinct(instances, RuntimeMetadata::subscriptions),
+                actors(instances),
+                members);
+    }
+
+    private static List<Member> members(JsonNode answer) {
+        List<Member> members = new ArrayList<>();
+        answer.path("items")
+                .forEach(member -> members.add(new Member(
+                        member.path("appId").asText(),
+                        member.path("address").asText(),
+                        member.path("self").asBoolean(),
+                        member.path("serving").asBoolean(true),
+                        member.path("actorTypes").asInt())));
+        return members;
+    }
+
+    /** Asks one instance, because each knows all jobs. Without a scheduler there are none. */
+    private <T> Mono<T> ask(
+            Viewer viewer, List<InstanceState> instances, String path, Function<JsonNode, T> reader, T none) {
+        return Mono.justOrEmpty(healthiest(instances))
+                .flatMap(state -> runtimes.get(viewer, state.instance(), path))
+                .map(reader)
+                .onErrorComplete()
+                .defaultIfEmpty(none);
+    }
+
+    private List<ScheduledJob> jobs(JsonNode answer) {
+        List<ScheduledJob> jobs = new ArrayList<>();
+        answer.path("jobs").forEach(job -> jobs.add(ScheduledJob.read(job, time.now())));
+        jobs.removeIf(job -> job.name().equals(DeclaredJobs.REGISTRY));
+        return jobs;
+    }
+
+    private static Collection<PolicyActivity> policies(List<InstanceState> instances) {
+        Map<String, PolicyActivity> byTarget = new TreeMap<>();
+        instances.stream()
+                .flatMap(state -> state.policies().stream())
+                .forEach(policy -> byTarget.merge(policy.target(), policy, ApplicationPage::sum));
+        return byTarget.values();
+    }
+
+    /** An open circuit breaker of one instance counts more than a closed one of another. */
+    private static PolicyActivity sum(PolicyActivity one, PolicyActivity other) {
+        return new PolicyActivity(
+                one.target(),
+                one.breaker().compareTo(other.breaker()) >= 0 ? one.breaker() : other.breaker(),
+                one.retries() + other.retries(),
+                one.timeouts() + other.timeouts());
+    }
+
+    private static <T> List<T> distinct(List<InstanceState> instances, Function<RuntimeMetadata, List<T>> values) {
+        return instances.stream()
+                .map(InstanceState::metadata)
+                .filter(Objects::nonNull)
+                .flatMap(metadata -> values.apply(metadata).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The types of actors that some instances host, with the number of active ones. Those of the workflow engine are shown as workflows. */
+    static List<RuntimeMetadata.ActorType> actors(List<InstanceState> instances) {
+        return instances.stream()
+                .map(InstanceState::metadata)
+                .filter(Objects::nonNull)
+                .map(RuntimeMetadata::actors)
+                .filter(Objects::nonNull)
+                .flatMap(actors -> actors.types().stream())
+                .filter(type -> !InternalActorTypes.contains(type.type()))
+                .collect(Collectors.toMap(
+                        RuntimeMetadata.ActorType::type,
+                        type -> type,
+                        (one, other) -> new RuntimeMetadata.ActorType(
+                                one.type(), one.count() + other.count(), one.stuck() + other.stuck()),
+                        TreeMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package dev.inlay.dashboard.internal.page;
+
+import io.netty.handler.codec.http.HttpMethod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Changes the jobs, methods, runs or failed triggers that a form has in its fields {@code item…}, or all failed triggers of one cause. */
+record JobForm(ApplicationApi api) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobForm.class);
+    private static final List<String> ACTIONS =
+            List.of("run", "pause", "resume", "cancel", "delete", "retry", "discard");
+
+    Mono<Object> submit(Parameters form) {
+        JobApi jobs = new JobApi(api, form.viewer(), form.raw("app"));
+        String action = form.text("action");
+        String back = form.isSet("name")
+                ? JobPage.link(jobs.app(), form.raw("name"))
+                : Links.to(JobListPage.PATH, "app", jobs.app(), "view", form.text("view"), "text", form.text("text"));
+        if (!ACTIONS.contains(action)) {
+            return Mono.just(message(0, "The form has no action (expected: one of " + ACTIONS + ").", back));
+        }
+        AtomicInteger changed = new AtomicInteger();
+        return items(jobs, action, form)
+                .concatMap(item -> checkEffect(jobs, action, item).then(change(jobs, action, item)))
+                .doOnNext(isChanged -> changed.addAndGet(isChanged ? 1 : 0))
+                .count()
+                .map(selected -> selected > 0 && selected == changed.get()
+                        ? back
+                        : message(
+                                changed.get(),
+                                selected == 0
+                                        ? "Nothing is selected."
+                                        : (selected - changed.get()) + " of " + selected
+                                                + " have ended or were removed in the meantime.",
+                                back))
+                .onErrorResume(error -> Mono.just(message(changed.get(), String.valueOf(error.getMessage()), back)));
+    }
+
+    private static Flux<String> items(JobApi jobs, String action, Parameters form) {
+        if (form.isSet("cause") && (action.equals("retry") || action.equals("discard"))) {
+            return jobs.failed(JobApi.MAX_LISTED)
+                    .flatMapIterable(failed -> JobListPage.matching(failed, form))
+
+                    // Not those that have failed since the page was shown.
+                    .filter(trigger -> !trigger.failed().isAfter(Instant.parse(form.text("until"))))
+                    .map(FailedTriggers.Trigger::id);
+        }
+        return Flux.fromIterable(form.values().keySet())
+                .filter(field -> field.startsWith("item"))
+                .sort()
+                .map(form::raw)
+                .distinct();
+    }
+
+    /** Refuses a change that would succeed without the effect that its button promises. */
+    private static Mono<?> checkEffect(JobApi jobs, String action, String item) {
+        return !List.of("delete", "resume", "run").contains(action)
+                ? Mono.empty()
+                : jobs.find(item).doOnNext(job -> {
+                    String method = job.pausedMethod();
+                    if (action.equals("delete") && job.declared()) {
+                        throw new IllegalStateException("The application declares '" + item
+                                + "', and would restore it. Pause it, or remove its annotation.");
+                    } else if (action.equals("resume") && method != null && !method.equals(item)) {
+                        throw new IllegalStateException(
+                                "'" + item + "' is paused with its method. Resume " + method + " first.");
+                    } else if (action.equals("run") && job.state().equals("PAUSED")) {
+                        throw new IllegalStateException("'" + item + "' is paused. Resume it first.");
+                    }
+                });
+    }
+
+    /** Returns false if the item is gone. */
+    private Mono<Boolean> change(JobApi jobs, String action, String item) {
+        String path =
+                switch (action) {
+                    case "retry", "discard" -> FailedTriggers.PATH + "/" + Links.segment(item);
+                    case "cancel" -> JobApi.RUNNING + "/" + Links.segment(item) + "/cancel";
+                    case "delete" -> JobApi.pathOf(item);
+                    default -> JobApi.pathOf(item) + "/" + action;
+                };
+        HttpMethod method = action.equals("delete") || action.equals("discard") ? HttpMethod.DELETE : HttpMethod.POST;
+        return api.send(jobs.viewer(), jobs.app(), method, path, null)
+                // The path is encoded, so a name cannot forge a line of the log.
+                .doOnNext(answer -> LOG.info(
+                        "{} asked on the dashboard to {} a job of {}: {} {}",
+                        jobs.viewer().name(),
+                        action,
+                        jobs.app(),
+                        method,
+                        path))
+                .map(answer -> answer.path("found").asBoolean(true)
+                        && answer.path("triggers").asInt(1) > 0);
+    }
+
+    private static Object message(int changed, String text, String back) {
+        return Map.of(
+                "title",
+                changed == 0 ? "Nothing has changed" : "Only " + changed + " changed",
+                "text",
+                text,
+                "back",
+                back);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.inlay.dashboard.internal.page;
+
+import dev.inlay.time.TimeSource;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** One job method, job or task, with the history of its runs. */
+record JobPage(ApplicationApi api, TimeSource time) {
+
+    static final String PATH = "/job";
+
+    private static final Pattern NAME = Pattern.compile("(?!\\.{1,2}$)\\P{Cc}{1,512}");
+
+    /**
+     * @param method null unless a method has the name
+     * @param job null unless a job with the name is stored
+     */
+    record Model(
+            String app,
+            String name,
+            JobApi.@Nullable Method method,
+            JobApi.@Nullable Job job,
+            String arguments,
+            boolean onlyFailed,
+            @Nullable RunChart chart,
+            ListPart<JobApi.Run> runs,
+            boolean isLive) {}
+
+    static String link(String app, String name) {
+        return Links.to(PATH, "app", app, "name", name);
+    }
+
+    static String nameIn(Parameters parameters) {
+        if (!NAME.matcher(parameters.raw("name")).matches()) {
+            throw new Page.NotFoundException("The address names no job. The page Jobs lists them.");
+        }
+        return parameters.raw("name");
+    }
+
+    Mono<Model> model(Parameters parameters) {
+        JobApi jobs = JobApi.of(api, parameters);
+        String name = nameIn(parameters);
+        boolean onlyFailed = parameters.text("failed").equals("true");
+        return Mono.zip(jobs.methods(name), jobs.find(name).singleOptional(), jobs.runs(name, onlyFailed))
+                .flatMap(found -> {
+                    JobApi.Job job = found.getT2().orElse(null);
+                    List<JobApi.Run> runs = found.getT3();
+                    // Only while the job is about to change, because each update reads the history again.
+                    boolean isLive = job != null
+                            && (job.state().equals("DUE") || job.state().equals("RUNNING"));
+                    return (job == null ? Mono.<String>empty() : jobs.arguments(name))
+                            .defaultIfEmpty("")
+                            .map(arguments -> new Model(
+                                    jobs.app(),
+                                    name,
+                                    found.getT1().stream().findFirst().orElse(null),
+                                    job,
+                                    arguments,
+                                    onlyFailed,
+                                    RunChart.of(runs, time.now()),
+                                    ListPart.of(runs, parameters),
+                                    isLive));
+                });
+    }
+}

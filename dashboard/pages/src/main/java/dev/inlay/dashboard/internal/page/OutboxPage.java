@@ -1,0 +1,79 @@
+package dev.inlay.dashboard.internal.page;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.codec.http.HttpMethod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/** What waits in the outbox of an application, and the events and signals that were not accepted. */
+record OutboxPage(ApplicationApi api) {
+
+    static final String PATH = "/outbox";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxPage.class);
+
+    /** @param problem why the outbox cannot store or publish; empty if it can */
+    record Model(String app, long waiting, long lagMillis, long rejected, String problem, List<Message> messages) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Message(
+            String id,
+            String destination,
+            String topic,
+            String key,
+            Instant created,
+            String reason,
+            boolean isDeadLetter) {}
+
+    Mono<Model> model(Parameters parameters) {
+        if (!api.api().isSingleApplication()) {
+            throw new Page.NotFoundException(
+                    "The outbox is shown by the dashboard inside the application, and through Actuator.");
+        }
+        String app = api.selectedApp(parameters);
+        return Mono.zip(
+                api.get(parameters.viewer(), app, "/status"),
+                api.get(parameters.viewer(), app, PATH),
+                (status, list) -> {
+                    JsonNode outbox = status.path("outbox");
+                    return new Model(
+                            app,
+                            outbox.path("waiting").asLong(),
+                            outbox.path("lagSeconds").asLong() * 1000,
+                            outbox.path("rejected").asLong(),
+                            outbox.path("problem").asText(),
+                            api.listOf(list.path("messages"), Message.class));
+                });
+    }
+
+    /** See {@link Form.Action}. */
+    Mono<Object> change(Parameters form) {
+        String action = form.text("action");
+        if (!action.equals("retry") && !action.equals("discard")) {
+            return Mono.just(unchanged("The form has no action (expected: retry or discard)."));
+        }
+        HttpMethod method = action.equals("retry") ? HttpMethod.POST : HttpMethod.DELETE;
+        String id = Links.segment(form.text("id"));
+        return api.send(form.viewer(), form.raw("app"), method, PATH + "/" + id, null)
+                .filter(answer -> answer.path("found").asBoolean())
+                .<Object>map(answer -> {
+                    LOG.info(
+                            "{} asked on the dashboard to {} the message {} of the outbox",
+                            form.viewer().name(),
+                            action,
+                            id);
+                    return PATH;
+                })
+                .defaultIfEmpty(unchanged("The message was delivered or removed in the meantime."))
+                .onErrorResume(error -> Mono.just(unchanged(String.valueOf(error.getMessage()))));
+    }
+
+    private static Object unchanged(String why) {
+        return Map.of("title", "Nothing has changed", "text", why, "back", PATH);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.inlay.dashboard.internal.page;
+
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.Map;
+import reactor.core.publisher.Mono;
+
+/**
+ * A request, apart from the server that has received it.
+ *
+ * @param uri the encoded path and query, from the root of the dashboard on
+ * @param form reads the submitted form, with the first value of each field. It is empty or fails if the form exceeds the limit of the server
+ */
+public record PageRequest(HttpMethod method, String uri, HttpHeaders headers, Mono<Map<String, String>> form) {
+
+    /** The fields of a form in the body of a request. */
+    public static Map<String, String> decodeForm(byte[] body) {
+        return Parameters.ofForm(body);
+    }
+
+    public String path() {
+        int end = uri.indexOf('?');
+        return end < 0 ? uri : uri.substring(0, end);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.inlay.dashboard.internal.page;
+
+import dev.inlay.dashboard.internal.viewer.Cookies;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the selected namespace while the viewer goes from page to page. It stands in the address, which can be shared. A
+ * cookie remembers it for addresses that have none.
+ */
+final class SelectedNamespace {
+
+    private static final String PARAMETER = "namespace";
+    private static final String COOKIE = "inlay-dashboard-namespace";
+
+    private SelectedNamespace() {}
+
+    /** The address with the remembered namespace; null if it already has one, or if none is selected. */
+    static @Nullable String redirect(PageRequest request) {
+        String uri = request.uri();
+        return Parameters.ofQuery(uri).containsKey(PARAMETER)
+                ? null
+                : Cookies.valuesOf(COOKIE, request.headers())
+                        .filter(value -> !value.isEmpty())
+                        .map(QueryStringDecoder::decodeComponent)
+                        .map(remembered -> uri + (uri.contains("?") ? '&' : '?') + PARAMETER + '=' + encode(remembered))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Remembers the namespace of the address; null if it has none. */
+    static @Nullable String cookie(PageRequest request) {
+        String selected = Parameters.ofQuery(request.uri()).get(PARAMETER);
+        return selected == null ? null : COOKIE + '=' + encode(selected) + "; Path=/; HttpOnly; SameSite=Lax";
+    }
+
+    private static String encode(String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+}

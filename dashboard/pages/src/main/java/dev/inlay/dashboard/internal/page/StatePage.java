@@ -1,0 +1,274 @@
+package dev.inlay.dashboard.internal.page;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.InstanceState;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.instance.RuntimeApiException;
+import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
+import dev.inlay.dashboard.internal.viewer.Viewer;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.QueryStringEncoder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+/**
+ * The values in the state stores. They are read and changed through the runtime of the application, so its key prefix,
+ * encryption and policies apply.
+ */
+final class StatePage {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StatePage.class);
+
+    private static final int MAX_KEYS = 200;
+    private static final int NOT_FOUND = 404;
+
+    private final Fleet fleet;
+    private final RuntimeApi api;
+    private final ObjectMapper json;
+
+    /**
+     * The model.
+     *
+     * @param stores all applications with their stores
+     * @param keyNames the first keys with the prefix
+     * @param problem why keys or the value cannot be shown, or were not changed; empty if there is none
+     * @param value null if no key is selected, or if it has no value
+     */
+    record Model(
+            List<Store> stores,
+            @Nullable Store store,
+            String prefix,
+            List<String> keyNames,
+            String problem,
+            String key,
+            @Nullable Value value,
+            boolean isReadOnly) {}
+
+    /** A state store as an application sees it. */
+    record Store(String app, String name, String type) {}
+
+    /**
+     * A value.
+     *
+     * @param text JSON with indentation if the value is JSON
+     * @param isEditable whether it is JSON
+     * @param etag its version; empty if the store has none
+     */
+    record Value(String text, boolean isEditable, String etag) {}
+
+    private record Selection(Store store, Viewer viewer, Instance instance) {
+
+        String path(String version, String rest) {
+            return version + "/state/" + Links.encode(store.name()) + rest;
+        }
+    }
+
+    StatePage(Fleet fleet, RuntimeApi api, ObjectMapper json) {
+        this.fleet = fleet;
+        this.api = api;
+        // A value that is saved again must not lose digits, nor what comes after the first document.
+        this.json = json.copy()
+                .enable(
+                        DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS,
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+    }
+
+    Mono<Model> model(Parameters parameters) {
+        return model(parameters, "");
+    }
+
+    private Mono<Model> model(Parameters parameters, String problem) {
+        List<Selection> selections = selections(parameters.viewer());
+        List<Store> stores = selections.stream().map(Selection::store).toList();
+        String prefix = parameters.text("prefix");
+        String key = parameters.raw("key");
+        Selection selected = select(selections, parameters);
+        if (selected == null) {
+            return Mono.just(new Model(stores, null, prefix, List.of(), problem, key, null, api.isSingleApplication()));
+        }
+        List<String> problems = new ArrayList<>(List.of(problem));
+        Mono<List<String>> keys = keys(selected, prefix)
+                .onErrorResume(StatePage::cannotListKeys, error -> {
+                    if (prefix.isEmpty()) {
+                        problems.add(selected.store().type() + " cannot list its keys. Enter a whole key.");
+                    }
+                    return Mono.just(prefix.isEmpty() ? List.of() : List.of(prefix));
+                })
+                .onErrorResume(error -> {
+                    problems.add(String.valueOf(error.getMessage()));
+                    return Mono.just(List.of());
+                });
+        Mono<Value> value = key.isEmpty()
+                ? Mono.empty()
+                : value(selected, key).onErrorResume(error -> {
+                    problems.add(String.valueOf(error.getMessage()));
+                    return Mono.empty();
+                });
+        return keys.flatMap(found -> value.map(Optional::of)
+                .defaultIfEmpty(Optional.empty())
+                .map(current -> new Model(
+                        stores,
+                        selected.store(),
+                        prefix,
+                        found,
+                        String.join(" ", new LinkedHashSet<>(problems)).strip(),
+                        key,
+                        current.orElse(null),
+                        api.isSingleApplication())));
+    }
+
+    /** Stores that only find a key they are given, and every store of daprd, which does not know the address. */
+    private static boolean cannotListKeys(Throwable error) {
+        return error instanceof RuntimeApiException failure
+                && (failure.code().equals("ERR_STATE_STORE_NOT_SUPPORTED") || failure.status() == NOT_FOUND);
+    }
+
+    private List<Selection> selections(Viewer viewer) {
+        List<Selection> selections = new ArrayList<>();
+        for (InstanceState state : fleet.states(viewer::sees)) {
+            Instance instance = state.instance();
+            RuntimeMetadata metadata = state.metadata();
+            if (metadata != null) {
+                metadata.components().stream()
+                        .filter(component -> component.type().startsWith("state."))
+                        .map(component -> new Store(instance.appId(), component.name(), component.type()))
+                        .filter(store -> selections.stream()
+                                .noneMatch(known -> known.store().equals(store)))
+                        .forEach(store -> selections.add(new Selection(store, viewer, instance)));
+            }
+        }
+        return selections;
+    }
+
+    private static @Nullable Selection select(List<Selection> selections, Parameters parameters) {
+        String app = parameters.text("app");
+        String store = parameters.text("store");
+        return selections.stream()
+                .filter(one -> app.isEmpty() || one.store().app().equals(app))
+                .filter(one -> store.isEmpty() || one.store().name().equals(store))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Mono<List<String>> keys(Selection selected, String prefix) {
+        QueryStringEncoder path = new QueryStringEncoder(selected.path("/v1.0-alpha1", "/keys"));
+        path.addParam("prefix", prefix);
+        path.addParam("limit", Integer.toString(MAX_KEYS));
+        return send(selected, HttpMethod.GET, path.toString(), Map.of(), null).map(answer -> {
+            List<String> keys = new ArrayList<>();
+            read(answer.body()).path("keys").forEach(key -> keys.add(key.asText()));
+            return keys;
+        });
+    }
+
+    private JsonNode read(byte[] content) {
+        try {
+            return json.readTree(content);
+        } catch (IOException e) {
+            throw new IllegalStateException("the answer is not JSON: " + e.getMessage(), e);
+        }
+    }
+
+    private Mono<Value> value(Selection selected, String key) {
+        return send(selected, HttpMethod.GET, selected.path("/v1.0", "/" + Links.encode(key)), Map.of(), null)
+                .filter(answer -> answer.body().length > 0)
+                .map(answer -> {
+                    String etag = answer.etag() == null ? "" : answer.etag();
+                    try {
+                        JsonNode document = json.readTree(answer.body());
+                        return new Value(
+                                json.writerWithDefaultPrettyPrinter().writeValueAsString(document), true, etag);
+                    } catch (IOException e) {
+                        return new Value(new String(answer.body(), StandardCharsets.UTF_8), false, etag);
+                    }
+                });
+    }
+
+    /**
+     * Changes or deletes a value, if it has not been changed since it was shown.
+     *
+     * @return the address to go on with; if the change fails, the page that says why
+     */
+    Mono<Object> change(Parameters form) {
+        Selection selected = select(selections(form.viewer()), form);
+        String key = form.raw("key");
+        if (selected == null || key.isEmpty()) {
+            return model(form, "The store or the key is missing.").cast(Object.class);
+        }
+        boolean isDeletion = form.isSet("delete");
+        Mono<RuntimeApi.Answer> change = isDeletion ? delete(selected, key, form) : save(selected, key, form);
+        return change.<Object>map(done -> {
+                    LOG.info(
+                            "{} '{}' in {} of {}, as {} asked for on the dashboard",
+                            isDeletion ? "Deleted" : "Changed",
+                            key,
+                            selected.store().name(),
+                            selected.store().app(),
+                            form.viewer().name());
+                    return Links.to(
+                            "/state",
+                            "app",
+                            selected.store().app(),
+                            "store",
+                            selected.store().name(),
+                            "prefix",
+                            form.text("prefix"),
+                            "key",
+                            isDeletion ? "" : key);
+                })
+                .onErrorResume(error -> model(form, "Not changed: " + error.getMessage()));
+    }
+
+    private Mono<RuntimeApi.Answer> delete(Selection selected, String key, Parameters form) {
+        Map<String, String> condition = form.isSet("etag") ? Map.of("If-Match", form.text("etag")) : Map.of();
+        String path = selected.path("/v1.0", "/" + Links.encode(key) + "?concurrency=first-write");
+        return send(selected, HttpMethod.DELETE, path, condition, null);
+    }
+
+    private Mono<RuntimeApi.Answer> save(Selection selected, String key, Parameters form) {
+        ObjectNode item = json.createObjectNode().put("key", key);
+        try {
+            JsonNode value = json.readTree(form.raw("value"));
+            if (value.isMissingNode()) {
+                return Mono.error(new IllegalArgumentException("there is no value (expected: JSON, such as null)"));
+            }
+            item.set("value", value);
+            item.putObject("options").put("concurrency", "first-write");
+            if (form.isSet("etag")) {
+                item.put("etag", form.text("etag"));
+            }
+            byte[] body = json.writeValueAsBytes(json.createArrayNode().add(item));
+            return send(
+                    selected,
+                    HttpMethod.POST,
+                    selected.path("/v1.0", ""),
+                    Map.of("Content-Type", "application/json"),
+                    body);
+        } catch (JsonProcessingException e) {
+            return Mono.error(new IllegalArgumentException("the value is not JSON: " + e.getOriginalMessage(), e));
+        }
+    }
+
+    private Mono<RuntimeApi.Answer> send(
+            Selection selected, HttpMethod method, String path, Map<String, String> headers, byte @Nullable [] body) {
+        return selected.viewer()
+                .connect(selected.instance(), address -> api.send(method, address, path, headers, body));
+    }
+}

@@ -1,0 +1,214 @@
+package dev.inlay.dashboard.internal.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inlay.dashboard.internal.instance.InstanceState;
+import dev.inlay.dashboard.internal.viewer.Viewer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Asks one application for background work that has failed or is late. */
+record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, Instant now) {
+
+    private static final Duration LATE = Duration.ofMinutes(1);
+
+    /** As long as a failed trigger is kept. A failed workflow may be kept for ever. */
+    private static final Duration RECENT = Duration.ofDays(7);
+
+    private static final int MAX_WORKFLOWS = 100;
+    private static final long LARGE_BACKLOG = 1000;
+
+    /** @param unchecked what could not be read, and why */
+    record Result(List<Problem> problems, List<String> unchecked) {
+
+        static final Result NONE = new Result(List.of(), List.of());
+
+        static Result notChecked(String reason) {
+            return new Result(List.of(), List.of(reason));
+        }
+
+        Result plus(Result other) {
+            return new Result(
+                    Stream.concat(problems.stream(), other.problems.stream()).toList(),
+                    Stream.concat(unchecked.stream(), other.unchecked.stream())
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    Mono<Result> run() {
+        List<InstanceState> instances = api.instances(viewer, app);
+        JobApi jobs = new JobApi(api, viewer, app);
+        List<Flux<Problem>> checks = new ArrayList<>(List.of(
+                failedTriggers(jobs),
+                jobs.methods("").flatMapIterable(all -> all).mapNotNull(this::ofMethod),
+                stuckTurns(instances)));
+        // A search would create the engine and its index in an application without workflows.
+        if (instances.stream().anyMatch(ApplicationApi::hasWorker)) {
+            // In this order, a runtime that would ignore indexOnly fails at the queues, and scans nothing.
+            checks.add(
+                    Flux.concat(queues(), workflows("STALLED", Instant.MIN), workflows("FAILED", now.minus(RECENT))));
+        }
+        if (!Topics.subscribers(instances).isEmpty()) {
+            checks.add(subscriptions());
+        }
+        if (api.api().isSingleApplication()) {
+            checks.add(0, api.get(viewer, app, "/status").flatMapMany(status -> Flux.fromIterable(ofCluster(status))
+                    .concatWith(Flux.fromIterable(ofOutbox(status.path("outbox"))))));
+        }
+        return Flux.fromIterable(checks)
+                .concatMap(check -> check.map(found -> new Result(List.of(found), List.of()))
+                        .onErrorResume(error -> Mono.just(ofError(error))))
+                .reduce(Result.NONE, Result::plus);
+    }
+
+    private Result ofError(Throwable error) {
+        if (error instanceof ApplicationApi.MissingRouteException) {
+            return Result.notChecked(
+                    app + " runs Dapr's sidecar or an older Inlay, or its API rules deny some routes.");
+        }
+        // Dapr's API has no code for an application without a scheduler.
+        return String.valueOf(error.getMessage()).contains("scheduler clients are disabled")
+                ? Result.NONE
+                : Result.notChecked(app + ": " + error.getMessage());
+    }
+
+    private Flux<Problem> failedTriggers(JobApi jobs) {
+        return jobs.failed(1).flatMapMany(failed -> Flux.fromIterable(failed.latest())
+                .take(1)
+                .map(latest -> new Problem(
+                        app + " has " + failed.count()
+                                + (failed.count() == 1 ? " failed job or reminder" : " failed jobs or reminders"),
+                        texts.job(latest.name()) + ": " + latest.reason(),
+                        Links.to(JobListPage.PATH, "app", app, "view", "failed"))));
+    }
+
+    private @Nullable Problem ofMethod(JobApi.Method method) {
+        String subject = method.name() + " of " + app;
+        String link = JobPage.link(app, method.name());
+        Instant since = method.waitingSinceTime();
+        if (since != null && since.plus(LATE).isBefore(now)) {
+            return new Problem(
+                    subject + (method.paused() ? " is paused" : " is late"),
+                    "A job has been due for "
+                            + texts.span(Duration.between(since, now).toMillis()) + ". Backlog: "
+                            + texts.backlog(method.backlog()),
+                    link);
+        }
+        return method.retrying()
+                ? new Problem(subject + " is failing", "Its latest run has failed, and will be retried.", link)
+                : null;
+    }
+
+    private Flux<Problem> stuckTurns(List<InstanceState> instances) {
+        return Flux.fromIterable(ApplicationPage.actors(instances))
+                .filter(type -> type.stuck() > 0)
+                .map(type -> new Problem(
+                        app + " has " + texts.count(type.stuck(), "stuck actor"),
+                        "Calls of " + type.type() + " do not end.",
+                        Links.to("/actors", "app", app, "type", type.type())));
+    }
+
+    private Flux<Problem> workflows(String status, Instant since) {
+        return api.get(
+                        viewer,
+                        app,
+                        Links.to(
+                                WorkflowApi.SEARCH,
+                                "indexOnly",
+                                "true",
+                                "status",
+                                status,
+                                "limit",
+                                Integer.toString(MAX_WORKFLOWS)))
+                .flatMapIterable(answer -> answer.path("instances"))
+                .filter(workflow ->
+                        Instant.parse(workflow.path("updatedAt").asText()).isAfter(since))
+                .collectList()
+                .filter(found -> !found.isEmpty())
+                .map(found -> new Problem(
+                        app + " has " + (found.size() == MAX_WORKFLOWS ? "at least " : "")
+                                + texts.count(found.size(), texts.words(status) + " workflow"),
+                        "The newest is "
+                                + Excerpts.ofName(
+                                        found.get(0).path("instanceId").asText() + " ("
+                                                + found.get(0).path("name").asText() + ")"),
+                        Links.to(WorkflowListPage.PATH, "app", app, "status", status)))
+                .flux();
+    }
+
+    private Flux<Problem> queues() {
+        return new QueuePage(api)
+                .queues(viewer, app)
+                .flatMapIterable(all -> all)
+                .filter(queue -> Objects.requireNonNullElse(queue.waiting(), 0L) >= LARGE_BACKLOG)
+                .map(queue -> new Problem(
+                        app + " has a backlog of workflows",
+                        queue.waiting() + " wait in the queue " + queue.name(),
+                        Links.to(QueuePage.PATH, "app", app)));
+    }
+
+    private Flux<Problem> subscriptions() {
+        return api.get(viewer, app, "/v1.0-alpha1/subscriptions")
+                .flatMapIterable(answer -> answer.path("subscriptions"))
+                .concatMapIterable(subscription -> {
+                    String topic = subscription.path("topic").asText();
+                    long dead = subscription.path("deadLetters").asLong();
+                    long waiting = subscription.path("waiting").asLong();
+                    List<Problem> problems = new ArrayList<>();
+                    if (dead > 0) {
+                        problems.add(new Problem(
+                                app + " has " + texts.count(dead, "dead letter"),
+                                "The topic is " + topic,
+                                TopicPage.PATH));
+                    }
+                    if (waiting >= LARGE_BACKLOG) {
+                        problems.add(new Problem(
+                                app + " has a backlog of events",
+                                waiting + " wait in the topic " + topic,
+                                TopicPage.PATH));
+                    }
+                    return problems;
+                });
+    }
+
+    private List<Problem> ofCluster(JsonNode status) {
+        List<String> reasons = new ArrayList<>(api.listOf(status.path("warnings"), String.class));
+        if (reasons.isEmpty() && !status.at("/members/hasLease").asBoolean(true)) {
+            reasons.add("The instance has no lease in the cluster.");
+        }
+        return reasons.stream()
+                .map(reason -> new Problem(
+                        "An instance of " + app + " is unhealthy", reason, "/applications/" + Links.encode(app)))
+                .toList();
+    }
+
+    private List<Problem> ofOutbox(JsonNode outbox) {
+        List<Problem> problems = new ArrayList<>();
+        Duration lag = Duration.ofSeconds(outbox.path("lagSeconds").asLong());
+        String problem = outbox.path("problem").asText();
+        if (lag.compareTo(LATE) > 0 || !problem.isEmpty()) {
+            problems.add(new Problem(
+                    "The outbox of " + app + " is behind",
+                    problem.isEmpty()
+                            ? "Its oldest event has waited for " + texts.span(lag.toMillis()) + ". Waiting: "
+                                    + outbox.path("waiting").asLong()
+                            : problem,
+                    OutboxPage.PATH));
+        }
+        if (outbox.path("rejected").asLong() > 0) {
+            problems.add(new Problem(
+                    "The outbox of " + app + " has "
+                            + texts.count(outbox.path("rejected").asLong(), "undelivered message"),
+                    "A broker has rejected events, or signals have found no workflow.",
+                    OutboxPage.PATH));
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.inlay.spring.dashboard.internal;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.dashboard.internal.instance.Fleet;
+import dev.inlay.dashboard.internal.instance.Instance;
+import dev.inlay.dashboard.internal.instance.PayloadMask;
+import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.instance.RuntimeTransport;
+import dev.inlay.dashboard.internal.page.Dashboard;
+import dev.inlay.dashboard.internal.page.PageRequest;
+import dev.inlay.dashboard.internal.page.PageResponse;
+import dev.inlay.dashboard.internal.page.PageRoutes;
+import dev.inlay.dashboard.internal.viewer.Access;
+import dev.inlay.spring.internal.dashboard.DashboardApi;
+import dev.inlay.spring.internal.dashboard.DashboardProperties;
+import dev.inlay.spring.lifecycle.OutboxLifecycle;
+import dev.inlay.time.TimeSource;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.http.server.PathContainer;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** The pages for this application. They are created for the first visitor, and do nothing while nobody looks. Thread-safe. */
+final class EmbeddedDashboard {
+
+    private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)+");
+    private static final Duration MAX_STATE_AGE = Duration.ofSeconds(1);
+
+    private final String appId;
+    private final String path;
+    private final SingletonSupplier<Pages> pages;
+
+    private record Pages(PageRoutes routes, Mono<Void> refresh) {}
+
+    EmbeddedDashboard(
+            InlayRuntime runtime, @Nullable OutboxLifecycle outboxes, DashboardProperties properties, TimeSource time) {
+        this.appId = runtime.app().appId();
+        this.path = properties.path().replaceFirst("/$", "");
+        if (!PATH.matcher(path).matches()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "inlay.dashboard.path",
+                    properties.path(),
+                    "Expected: a path such as /inlay or /admin/jobs, without wildcards. The dashboard takes all requests below it.");
+        }
+        Instance self = new Instance("", appId, "self", time.now(), "127.0.0.1", 0, 0, 0, null);
+        this.pages = SingletonSupplier.of(() -> {
+            RuntimeTransport transport = new InProcessTransport(new DashboardApi(runtime, outboxes, true, time), time);
+            RuntimeApi api = new RuntimeApi(properties.hidePayloads() ? new PayloadMask(transport) : transport);
+            Fleet fleet = new Fleet(() -> List.of(self), api, time);
+            return new Pages(
+                    Dashboard.embedded(fleet, api, time), fleet.refresh().cache(MAX_STATE_AGE, time.scheduler()));
+        });
+    }
+
+    String appId() {
+        return appId;
+    }
+
+    /** Without a slash at its end. */
+    String path() {
+        return path;
+    }
+
+    /**
+     * The address from the root of the dashboard on.
+     *
+     * @param withinApplication a path that begins with that of the dashboard
+     */
+    String uriOf(PathContainer withinApplication, @Nullable String query) {
+        int own = PathContainer.parsePath(path).elements().size();
+        return withinApplication.subPath(own).value() + (query == null ? "" : "?" + query);
+    }
+
+    Mono<PageResponse> answer(PageRequest request, Access access) {
+        if (request.path().isEmpty()) {
+            return Mono.just(PageResponse.redirect("." + path.substring(path.lastIndexOf('/')) + "/overview"));
+        }
+        return Mono.fromSupplier(pages::obtain)
+                .subscribeOn(Schedulers.boundedElastic())
+                .flatMap(created -> created.routes().answer(request, new RefreshingAccess(access, created.refresh())));
+    }
+
+    /** Asks the runtime for its state only after a visitor has been admitted. */
+    private record RefreshingAccess(Access access, Mono<Void> refresh) implements Access {
+
+        @Override
+        public Mono<Visit> visit(HttpHeaders headers, String namespace) {
+            return access.visit(headers, namespace).delayUntil(visit -> refresh);
+        }
+
+        @Override
+        public Mono<Login> login(HttpHeaders headers, Map<String, String> parameters) {
+            return access.login(headers, parameters);
+        }
+    }
+}

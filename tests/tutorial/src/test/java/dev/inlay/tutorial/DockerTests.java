@@ -13,9 +13,9 @@ class DockerTests {
         try (Reader reader = new Reader(folder)) {
             reader.replace("shop-db", reader.name() + "-db");
             reader.replace("shop:1", reader.name() + ":1");
-            reader.skipThrough(6);
+            reader.skipThrough(7);
             try {
-                reader.follow(7, 8);
+                reader.follow(8, 9);
             } finally {
                 System.out.println(reader.run("""
                         set +e

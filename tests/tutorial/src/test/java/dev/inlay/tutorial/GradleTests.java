@@ -12,7 +12,8 @@ class GradleTests {
     void theShopIsBuiltTestedAndPackagedWithGradle(@TempDir Path folder) throws IOException {
         try (Reader reader = new Reader(folder)) {
             reader.useGradle();
-            reader.follow(1, 6);
+            reader.follow(1, 7);
+            DashboardStep.follow(reader);
             reader.run("mvn package -DskipTests && test -f target/shop.jar");
         }
     }

@@ -29,10 +29,10 @@ class KubernetesTests {
             reader.replace("shop:1", reader.name() + ":1");
             reader.replace("-n tutorial", "-n " + reader.name());
             reader.replace("namespace tutorial", "namespace " + reader.name());
-            reader.skipThrough(8);
+            reader.skipThrough(9);
             try {
                 reader.run("mvn package -DskipTests && docker build -t shop:1 .");
-                reader.follow(9, 9);
+                reader.follow(10, 10);
             } finally {
                 System.out.println(reader.run("""
                         set +e

@@ -11,9 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 class MavenTests {
 
     @Test
-    void theShopGetsStateAnEventAnActorAWorkflowAndATest(@TempDir Path folder) throws IOException {
+    void theShopGetsStateAnEventAnActorAWorkflowATestAndTheDashboard(@TempDir Path folder) throws IOException {
         try (Reader reader = new Reader(folder)) {
-            reader.follow(1, 6);
+            reader.follow(1, 7);
+            DashboardStep.follow(reader);
+            reader.stopApplication();
             // Downloads the plugins that the other steps need, which may run without a network.
             reader.run("mvn package -DskipTests");
         }

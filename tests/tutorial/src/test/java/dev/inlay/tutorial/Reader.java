@@ -257,7 +257,7 @@ final class Reader implements AutoCloseable {
     }
 
     /** As Ctrl-C does, this lets the application shut down. */
-    private void stopApplication() {
+    void stopApplication() {
         if (application != null) {
             List<ProcessHandle> processes = withDescendants(application.toHandle());
             processes.forEach(ProcessHandle::destroy);

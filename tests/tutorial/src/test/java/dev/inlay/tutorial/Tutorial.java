@@ -51,7 +51,7 @@ final class Tutorial {
             steps.add(instructions(step.group(2)));
             assertThat(step.group(1)).as("the number of a step").isEqualTo(String.valueOf(steps.size()));
         }
-        assertThat(steps).as("steps (each needs a test that follows it)").hasSize(9);
+        assertThat(steps).as("steps (each needs a test that follows it)").hasSize(10);
     }
 
     static String property(String name) {

@@ -159,6 +159,8 @@ public abstract class JobMethodContract extends SchedulerContract {
 
     @Test
     void manyRunsInProgressHideNoFailureInTheSummary() {
+        app = new TestApplication(SHOP, scheduler, 20, time);
+        jobs = app.client(JobClient.class).blocking();
         startWith(
                 policy(3, Duration.ofHours(1), 0, null),
                 job -> job.name().equals("mail-bad") ? Mono.error(new IllegalStateException()) : released.asMono());

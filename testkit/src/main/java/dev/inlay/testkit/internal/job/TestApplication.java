@@ -30,12 +30,19 @@ final class TestApplication {
     static final int CAPACITY = 4;
 
     /** The methods that are running share the places, as they do in the starter. */
-    private final Limiter places = new Limiter("the methods", CAPACITY, QueueLimit.STANDARD);
+    private final Limiter places;
 
+    private final int capacity;
     private final BlockInstance<?> block;
 
-    @SuppressWarnings("NullAway") // The block uses none of the rest.
     TestApplication(AppIdentity app, JobScheduler scheduler, TimeSource time) {
+        this(app, scheduler, CAPACITY, time);
+    }
+
+    @SuppressWarnings("NullAway") // The block uses none of the rest.
+    TestApplication(AppIdentity app, JobScheduler scheduler, int capacity, TimeSource time) {
+        this.capacity = capacity;
+        places = new Limiter("the methods", capacity, QueueLimit.STANDARD);
         block = new JobBlock()
                 .create(
                         new BlockContext(
@@ -69,7 +76,7 @@ final class TestApplication {
         MethodInvoker invoker = new MethodInvoker() {
             @Override
             public int capacity() {
-                return CAPACITY;
+                return capacity;
             }
 
             @Override

@@ -14,6 +14,7 @@ import dev.inlay.component.MetadataField;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.docs.Page.CodeBlock;
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -114,11 +115,11 @@ class YamlBlockTests {
                 .isNotEmpty()
                 .allMatch(name -> known.stream().anyMatch(name::startsWith), "is known");
         // Metadata does not describe what is in a map, such as a component.
-        InlayProperties properties = new Binder(ConfigurationPropertySources.from(sources))
-                .bindOrCreate(
-                        "inlay",
-                        Bindable.of(InlayProperties.class),
-                        new NoUnboundElementsBindHandler(BindHandler.DEFAULT, source -> true));
+        Binder binder = new Binder(ConfigurationPropertySources.from(sources));
+        // The handler remembers what it has bound, so the dashboard's properties come first.
+        BindHandler strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, source -> true);
+        binder.bindOrCreate("inlay.dashboard", Bindable.of(DashboardProperties.class), strict);
+        InlayProperties properties = binder.bindOrCreate("inlay", Bindable.of(InlayProperties.class), strict);
         if (!properties.components().isEmpty()) {
             InlayRuntimes.Builder runtime = InlayRuntimes.builder(RuntimeOptions.of("order-service"));
             properties

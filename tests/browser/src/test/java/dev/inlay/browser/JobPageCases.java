@@ -114,7 +114,7 @@ abstract class JobPageCases {
         submit("run");
         open("/overview", ".problem", "no paper", "stalled workflow", "failed workflow");
 
-        find("nav [href='/jobs']").click();
+        find("nav [href='./jobs']").click();
         awaitText("tr:has([title=nightly]) .last", "failed");
         find("tr:has([title=nightly]) .last").click();
 

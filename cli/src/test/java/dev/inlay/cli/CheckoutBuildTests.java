@@ -230,7 +230,7 @@ class CheckoutBuildTests {
     /** The folders of the modules, by artifact id. */
     private static Map<String, Path> modules() throws IOException {
         Map<String, Path> modules = new HashMap<>();
-        for (String parent : List.of("", "components", "platform-starter")) {
+        for (String parent : List.of("", "components", "dashboard", "platform-starter")) {
             try (Stream<Path> folders = Files.list(REPOSITORY.resolve(parent))) {
                 for (Path folder : folders.toList()) {
                     if (Files.exists(folder.resolve("pom.xml"))) {

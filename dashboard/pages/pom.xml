@@ -21,12 +21,6 @@
       <groupId>org.thymeleaf</groupId>
       <artifactId>thymeleaf</artifactId>
     </dependency>
-    <!-- Thymeleaf's expression language. An application with Spring's starter for Thymeleaf would exclude it. -->
-    <dependency>
-      <groupId>ognl</groupId>
-      <artifactId>ognl</artifactId>
-      <version>3.3.4</version>
-    </dependency>
   </dependencies>
 
   <profiles>

@@ -17,6 +17,11 @@
       <groupId>dev.inlay</groupId>
       <artifactId>inlay-dashboard-pages</artifactId>
     </dependency>
+    <!-- Nearer than through Spring Boot's starter for Thymeleaf, on whose path Maven would exclude the expression language OGNL. -->
+    <dependency>
+      <groupId>org.thymeleaf</groupId>
+      <artifactId>thymeleaf</artifactId>
+    </dependency>
     <!-- Applications have those of these that they use, in the versions of their starter and their Spring Boot. -->
     <dependency>
       <groupId>dev.inlay</groupId>

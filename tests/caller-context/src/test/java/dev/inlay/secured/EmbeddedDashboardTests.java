@@ -54,6 +54,8 @@ class EmbeddedDashboardTests {
                     "org.springframework.boot.autoconfigure.security.reactive.ReactiveSecurityAutoConfiguration",
                     "org.springframework.boot.actuate.autoconfigure.security.servlet.ManagementWebSecurityAutoConfiguration",
                     "org.springframework.boot.actuate.autoconfigure.security.reactive.ReactiveManagementWebSecurityAutoConfiguration",
+                    // With Tomcat and Netty, Spring Boot 4 would have two reactive servers for a management port.
+                    "org.springframework.boot.tomcat.autoconfigure.actuate.web.server.TomcatReactiveManagementContextAutoConfiguration",
                     "org.springframework.boot.security.autoconfigure.SecurityAutoConfiguration",
                     "org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration",
                     "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration",

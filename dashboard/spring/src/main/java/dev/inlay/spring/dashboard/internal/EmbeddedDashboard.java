@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.http.server.PathContainer;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -48,6 +49,10 @@ final class EmbeddedDashboard {
                     "inlay.dashboard.path",
                     properties.path(),
                     "Expected: a path such as /inlay or /admin/jobs, without wildcards. The dashboard takes all requests below it.");
+        }
+        if (!ClassUtils.isPresent("ognl.OgnlContext", getClass().getClassLoader())) {
+            throw new IllegalStateException(
+                    "The dashboard needs OGNL, which thymeleaf-spring6 has excluded (cure: declare inlay-dashboard before that dependency)");
         }
         Instance self = new Instance("", appId, "self", time.now(), "127.0.0.1", 0, 0, 0, null);
         this.pages = SingletonSupplier.of(() -> {

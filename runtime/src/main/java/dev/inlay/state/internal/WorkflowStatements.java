@@ -181,13 +181,9 @@ record WorkflowStatements(WorkflowTables tables, String app) {
     }
 
     List<WorkflowRow> find(Session session, WorkflowFilter filter, int limit) throws SQLException {
-        StringBuilder sql = new StringBuilder("select " + COLUMNS + " from " + tables.rows() + " w");
+        StringBuilder sql = new StringBuilder(
+                "select " + COLUMNS + " from " + rowsWithTags(filter.tags().size()));
         List<Object> parameters = new ArrayList<>(filter.tags());
-        for (int i = 0; i < filter.tags().size(); i++) {
-            sql.append((" join %1$s %2$s on %2$s.app = w.app and %2$s.tag = ? and %2$s.created_at = w.created_at"
-                            + " and %2$s.instance_id = w.instance_id")
-                    .formatted(tables.tags(), "t" + i));
-        }
         // The key of the tags has the order of the result.
         String ordered = filter.tags().isEmpty() ? "w" : "t0";
         sql.append(
@@ -208,6 +204,28 @@ record WorkflowStatements(WorkflowTables tables, String app) {
         sql.append(" order by %1$s.created_at desc, %1$s.instance_id desc limit ?".formatted(ordered));
         parameters.add(limit);
         return session.query(sql.toString(), WorkflowStatements::read, parameters.toArray());
+    }
+
+    /** Its parameters are the tags. The rows are named {@code w}, and those of the first tag {@code t0}. */
+    private String rowsWithTags(int count) {
+        if (count == 0 || tables.dialect() != WorkflowTables.Dialect.POSTGRESQL) {
+            StringBuilder from = new StringBuilder(tables.rows() + " w");
+            for (int i = 0; i < count; i++) {
+                from.append((" join %1$s %2$s on %2$s.app = w.app and %2$s.tag = ? and %2$s.created_at = w.created_at"
+                                + " and %2$s.instance_id = w.instance_id")
+                        .formatted(tables.tags(), "t" + i));
+            }
+            return from.toString();
+        }
+        // PostgreSQL expects a join on time and id to find one row, so it would join and sort all workflows with a
+        // frequent tag.
+        String lookup = ", lateral (select * from %s where %sapp = t0.app and created_at = t0.created_at"
+                + " and instance_id = t0.instance_id limit 1) %s";
+        StringBuilder from = new StringBuilder("(select * from " + tables.tags() + " where tag = ?) t0");
+        for (int i = 1; i < count; i++) {
+            from.append(lookup.formatted(tables.tags(), "tag = ? and ", "t" + i));
+        }
+        return from.append(lookup.formatted(tables.rows(), "", "w")).toString();
     }
 
     private static WorkflowRow read(Row row) {

@@ -18,6 +18,10 @@ import picocli.CommandLine.ScopeType;
 @Command
 public abstract class ApplicationCommand {
 
+    /** The help for {@code --url}. */
+    public static final String URL_DESCRIPTION =
+            "Use the application that serves its dashboard at this URL. The login is in INLAY_DASHBOARD_USERNAME and INLAY_DASHBOARD_PASSWORD, or INLAY_DASHBOARD_TOKEN.";
+
     private static final int MAX_PORT = 65_535;
 
     private final Terminal terminal;
@@ -61,8 +65,7 @@ public abstract class ApplicationCommand {
             names = "--url",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description =
-                    "Use the application that serves its dashboard at this URL. The login is in INLAY_DASHBOARD_USERNAME and INLAY_DASHBOARD_PASSWORD, or INLAY_DASHBOARD_TOKEN.")
+            description = ApplicationCommand.URL_DESCRIPTION)
     private @Nullable String url;
 
     protected ApplicationCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {

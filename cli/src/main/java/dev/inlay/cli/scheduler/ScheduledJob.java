@@ -12,18 +12,19 @@ import org.jspecify.annotations.Nullable;
  * A job or reminder. A text is empty if the job has no such setting.
  *
  * @param name such as {@code app/shop/report}
- * @param count how often it has been triggered
+ * @param begin null if an application does not tell
+ * @param count how often it has been triggered; null if an application does not tell
  */
 record ScheduledJob(
         String namespace,
         String name,
-        Instant begin,
+        @Nullable Instant begin,
         @Nullable Instant expiration,
         String schedule,
         String dueTime,
         String ttl,
         @Nullable Long repeats,
-        long count,
+        @Nullable Long count,
         Instant nextTrigger) {
 
     static final int FIELDS = 10;
@@ -65,9 +66,9 @@ record ScheduledJob(
                 "NAME",
                 name,
                 "BEGIN",
-                relative(begin, now),
+                begin == null ? "" : relative(begin, now),
                 "COUNT",
-                count,
+                count == null ? "" : count,
                 "NEXT TRIGGER",
                 relative(nextTrigger, now));
     }
@@ -77,13 +78,13 @@ record ScheduledJob(
         List<Object> values = List.of(
                 namespace,
                 name,
-                begin.toString(),
+                begin == null ? "" : begin.toString(),
                 expiration == null ? "" : expiration.toString(),
                 schedule,
                 dueTime,
                 ttl,
                 repeats == null ? "" : repeats,
-                count,
+                count == null ? "" : count,
                 nextTrigger.toString());
         Map<String, Object> row = new LinkedHashMap<>();
         for (int i = 0; i < FIELDS; i++) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** One request to the scheduler's {@code JobAdministration}, which describes the protocol. */
-final class SchedulerClient {
+final class SchedulerClient implements Scheduler {
 
     private static final String PROTOCOL = "inlay-jobs/1";
 
@@ -29,8 +29,13 @@ final class SchedulerClient {
         this.namespace = namespace;
     }
 
-    /** @param action {@code list} with a kind, or {@code get} with names */
-    List<ScheduledJob> jobs(String action, List<String> arguments) throws IOException {
+    @Override
+    public String scope(char quote) {
+        return "namespace " + quote + namespace + quote;
+    }
+
+    @Override
+    public List<ScheduledJob> jobs(String action, List<String> arguments) throws IOException {
         send(action, arguments);
         return readList(
                 "job",
@@ -39,7 +44,8 @@ final class SchedulerClient {
                 "jobs (expected: a narrower --filter, or get with names)");
     }
 
-    List<FailedTrigger> failedTriggers() throws IOException {
+    @Override
+    public List<FailedTrigger> failedTriggers() throws IOException {
         send("list-failed", List.of());
         return readList(
                 "failed-trigger",
@@ -66,8 +72,8 @@ final class SchedulerClient {
         return items;
     }
 
-    /** Returns the number of jobs or triggers that the action has changed. */
-    long change(String action, List<String> arguments) throws IOException {
+    @Override
+    public long change(String action, List<String> arguments) throws IOException {
         send(action, arguments);
         return readCount();
     }

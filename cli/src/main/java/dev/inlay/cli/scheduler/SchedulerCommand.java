@@ -1,6 +1,10 @@
 package dev.inlay.cli.scheduler;
 
+import dev.inlay.cli.application.ApplicationCommand;
+import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.kubernetes.SchedulerTunnel;
+import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.Folders;
 import dev.inlay.cli.terminal.OutputFormat;
 import dev.inlay.cli.terminal.Terminal;
@@ -13,11 +17,15 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
 /** {@code inlay scheduler}: lists, deletes, exports and imports jobs and actor reminders, and retries failed ones. */
 @Command(
@@ -44,8 +52,8 @@ public final class SchedulerCommand {
     }
 
     @FunctionalInterface
-    private interface Request {
-        void send(SchedulerClient client) throws IOException;
+    private interface Request<S extends Scheduler> {
+        void send(S client) throws IOException;
     }
 
     /** The option of the subcommands that print jobs. */
@@ -83,6 +91,17 @@ public final class SchedulerCommand {
             description = "The namespace of the control plane. Default: dapr-system. Only with -k.")
     private String schedulerNamespace = "dapr-system";
 
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            scope = ScopeType.INHERIT,
+            description = ApplicationCommand.URL_DESCRIPTION)
+    private @Nullable String url;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it before any method is called
+    private CommandSpec spec;
+
     public SchedulerCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         this.terminal = terminal;
         this.environment = environment;
@@ -98,14 +117,14 @@ public final class SchedulerCommand {
                             defaultValue = "all",
                             description = "One of: ${COMPLETION-CANDIDATES}.")
                     Kind kind) {
-        return execute(
-                false,
-                client -> print(
-                        output.format,
-                        client.jobs("list", List.of(kind.name())).stream()
-                                .sorted(Comparator.comparing(ScheduledJob::begin)
-                                        .thenComparing(ScheduledJob::name))
-                                .toList()));
+        return execute(client -> print(
+                client,
+                output.format,
+                client.jobs("list", List.of(kind.name())).stream()
+                        .sorted(Comparator.comparing(
+                                        ScheduledJob::begin, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
+                                .thenComparing(ScheduledJob::name))
+                        .toList()));
     }
 
     @Command(
@@ -113,7 +132,7 @@ public final class SchedulerCommand {
             aliases = {"g", "ge"},
             description = "Shows jobs or reminders by their names.")
     int get(@Mixin Output output, @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names) {
-        return execute(false, client -> print(output.format, client.jobs("get", names)));
+        return execute(client -> print(client, output.format, client.jobs("get", names)));
     }
 
     @Command(
@@ -121,9 +140,9 @@ public final class SchedulerCommand {
             aliases = {"d", "del"},
             description = "Deletes jobs or reminders by their names.")
     int delete(@Parameters(paramLabel = "NAME", arity = "1..*") List<String> names) {
-        return execute(false, client -> {
+        return execute(client -> {
             client.change("delete", names);
-            names.forEach(name -> terminal.info("Deleted " + name + " in namespace '" + namespace + "'."));
+            names.forEach(name -> terminal.info("Deleted " + name + " in " + client.scope('\'') + "."));
         });
     }
 
@@ -134,20 +153,18 @@ public final class SchedulerCommand {
     int deleteAll(
             @Parameters(paramLabel = "GROUP", description = "all, app, app/APP_ID, actor/TYPE or actor/TYPE/ID.")
                     String group) {
-        return execute(
-                false,
-                client -> terminal.info("Deleted " + client.change("delete-all", List.of(group))
-                        + " jobs in namespace '" + namespace + "'."));
+        return execute(client -> terminal.info(
+                "Deleted " + client.change("delete-all", List.of(group)) + " jobs in " + client.scope('\'') + "."));
     }
 
     @Command(name = "failed", description = "Lists the triggers of a namespace whose attempts are used up.")
     int failed(@Mixin Output output) {
-        return execute(false, client -> {
+        return execute(client -> {
             List<Map<String, Object>> rows =
                     client.failedTriggers().stream().map(FailedTrigger::row).toList();
             OutputFormat format = outputFormat(output.format);
             if (rows.isEmpty() && format.isForHumans()) {
-                terminal.out().println("No failed triggers found in namespace \"" + namespace + "\"");
+                terminal.out().println("No failed triggers found in " + client.scope('"'));
             } else {
                 format.print(
                         terminal,
@@ -159,18 +176,14 @@ public final class SchedulerCommand {
 
     @Command(name = "retry", description = "Delivers failed triggers again.")
     int retry(@Parameters(paramLabel = "ID", arity = "1..*", description = FAILED_IDS) List<String> ids) {
-        return execute(
-                false,
-                client -> terminal.info("Retrying " + client.change("retry-failed", ids)
-                        + " failed triggers in namespace '" + namespace + "'."));
+        return execute(client -> terminal.info(
+                "Retrying " + client.change("retry-failed", ids) + " failed triggers in " + client.scope('\'') + "."));
     }
 
     @Command(name = "discard", description = "Deletes failed triggers.")
     int discard(@Parameters(paramLabel = "ID", arity = "1..*", description = FAILED_IDS) List<String> ids) {
-        return execute(
-                false,
-                client -> terminal.info("Discarded " + client.change("discard-failed", ids)
-                        + " failed triggers in namespace '" + namespace + "'."));
+        return execute(client -> terminal.info("Discarded " + client.change("discard-failed", ids)
+                + " failed triggers in " + client.scope('\'') + "."));
     }
 
     @Command(
@@ -184,7 +197,7 @@ public final class SchedulerCommand {
                             description = "A new file.")
                     Path file) {
         ExportFile export = new ExportFile(workingDirectory.resolve(file));
-        return execute(
+        return executeAtScheduler(
                 false, client -> terminal.info("Exported " + export.create(client) + " jobs to '" + file + "'."));
     }
 
@@ -204,7 +217,7 @@ public final class SchedulerCommand {
         } catch (SchedulerException e) {
             return fail(e);
         }
-        return execute(
+        return executeAtScheduler(
                 true, client -> terminal.info("Imported " + client.restore(export) + " jobs from '" + file + "'."));
     }
 
@@ -216,10 +229,10 @@ public final class SchedulerCommand {
         };
     }
 
-    private void print(Format format, List<ScheduledJob> jobs) {
+    private void print(Scheduler client, Format format, List<ScheduledJob> jobs) {
         OutputFormat output = outputFormat(format);
         if (jobs.isEmpty() && output.isForHumans()) {
-            terminal.out().println("No jobs found in namespace \"" + namespace + "\"");
+            terminal.out().println("No jobs found in " + client.scope('"'));
         } else if (format == Format.SHORT) {
             Instant now = terminal.clock().instant();
             output.print(
@@ -234,9 +247,33 @@ public final class SchedulerCommand {
         }
     }
 
+    private int execute(Request<Scheduler> request) {
+        if (url == null) {
+            return executeAtScheduler(false, request::send);
+        } else if (kubernetes || !namespace.equals("default")) {
+            throw new ParameterException(spec.commandLine(), "--url chooses the application (expected: no -k or -n)");
+        }
+        try {
+            request.send(new ApplicationScheduler(
+                    JsonApi.atDashboard(url, environment, ApplicationScheduler.ROUTES), terminal));
+            return 0;
+        } catch (UsageException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        } catch (FailedRequestException e) {
+            terminal.failure(e.messageWithHint());
+            return 1;
+        } catch (IOException e) {
+            return fail(e);
+        }
+    }
+
     /** @param isCreating whether the request adds jobs */
-    private int execute(boolean isCreating, Request request) {
-        if (kubernetes) {
+    private int executeAtScheduler(boolean isCreating, Request<SchedulerClient> request) {
+        if (url != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "An application's jobs are in its database, and cannot be exported or imported (expected: no --url)");
+        } else if (kubernetes) {
             return SchedulerTunnel.execute(environment, terminal, schedulerNamespace, socket -> {
                 try {
                     request.send(new SchedulerClient(socket.getInputStream(), socket.getOutputStream(), namespace));

@@ -94,6 +94,28 @@ groups:
         annotations:
           summary: "{{ $value }} replicas of {{ $labels.application }} have no lease in the cluster."
 
+      # The next three need the dashboard inside the application.
+      - alert: InlayClusterMemberUnhealthy
+        expr: max by (application) (inlay_cluster_warnings) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A replica of {{ $labels.application }} has a problem with its cluster."
+
+      - alert: InlayEventBacklog
+        expr: max by (application) (inlay_pubsub_backlog) >= 1000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} events wait in a subscription of {{ $labels.application }}."
+
+      - alert: InlayWorkflowBacklog
+        expr: max by (application) (inlay_workflow_backlog) >= 1000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} workflows wait in a queue of {{ $labels.application }}."
+
       - alert: InlayActorTurnStuck
         expr: sum by (application, actor_type) (inlay_actor_stuck) > 0
         for: 2m

@@ -39,6 +39,7 @@ class Letters implements ApplicationRunner {
         jobs.enqueueAll(Letters.class, List.of("1@example.com", "2@example.com", "3@example.com"), Letters::send);
         jobs.enqueue(Letters.class, Letters::archive);
         jobs.enqueue(Letters.class, letters -> letters.send("<b>later</b>"), TaskOptions.after(Duration.ofDays(400)));
+        jobs.schedule("remind-later", JobOptions.after(Duration.ofDays(2)));
         for (String id : List.of("1", "2", "3")) {
             jobs.schedule("remind-東京 +" + id, JobOptions.after(Duration.ofDays(1)));
             workflows.start(Audit.class, "audit-" + id, Audit::run).block();

@@ -35,7 +35,9 @@ final class Collage {
         canvas.dispose();
     }
 
-    void write(Path file) throws IOException {
-        ImageIO.write(picture, "png", file.toFile());
+    /** Into {@code docs} with {@code -Dinlay.rewrite=true}, and otherwise to the screenshots. */
+    void write(String name) throws IOException {
+        Path folder = Boolean.getBoolean("inlay.rewrite") ? Samples.ROOT.resolve("docs") : Browser.screenshots();
+        ImageIO.write(picture, "png", folder.resolve(name).toFile());
     }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DashboardTests {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final int NAVIGATION_WIDTH = 184;
+    static final int NAVIGATION_WIDTH = 184;
 
     private static Samples samples;
     private static Browser browser;
@@ -156,7 +156,7 @@ class DashboardTests {
      */
     @Test
     @Order(Integer.MAX_VALUE)
-    void thePictureOfTheReadmeShowsCallsAWorkflowActorsAndTopics() throws Exception {
+    void thePictureOfTheSamplesShowsCallsAWorkflowActorsAndTopics() throws Exception {
         Collage picture = new Collage(1440, 1120);
 
         browser.show(1440, "light");
@@ -190,10 +190,7 @@ class DashboardTests {
         assertThat(browser.texts(".steps > details > summary b")).contains("Fulfilment.charge", "Fulfilment.ship");
         picture.add(browser, "main", new Rectangle(0, 385, 720, 540));
 
-        picture.write(
-                Boolean.getBoolean("inlay.rewrite")
-                        ? Samples.ROOT.resolve("docs/dashboard.png")
-                        : Browser.screenshots().resolve("dashboard.png"));
+        picture.write("dashboard.png");
     }
 
     private static void post(String path) throws IOException, InterruptedException {

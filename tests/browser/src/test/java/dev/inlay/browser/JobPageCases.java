@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.awt.Rectangle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,6 +107,42 @@ abstract class JobPageCases {
         browser.assertFitForEveryone(width);
         assertThat(browser.texts("main").get(0)).doesNotContain("inlay.declared-jobs");
         assertThat(browser.texts("nav a")).contains("Jobs", "Queues", "Actors").doesNotContain("Traces", "Logs");
+    }
+
+    /** With {@code -Dinlay.rewrite=true} it writes {@code docs/dashboard-embedded.png}. It precedes the tests that mend the failures. */
+    @Order(2)
+    @Test
+    void thePictureOfTheReadmeShowsProblemsJobsCausesAndAWorkflow() throws IOException {
+        Collage picture = new Collage(1440, 1290);
+
+        browser.show(1440, "light");
+        open("/overview", ".problem", "3 failed jobs", "failed workflow");
+        picture.add(browser, "body", new Rectangle(0, 0, 1440, 330));
+        browser.show(DashboardTests.NAVIGATION_WIDTH + 1440, "light");
+        open("/jobs", "main", "Letters.collect", "succeeded");
+        picture.add(browser, "main", new Rectangle(0, 330, 1440, 420));
+        browser.show(DashboardTests.NAVIGATION_WIDTH + 720, "light");
+        open("/jobs?view=failed", "#causes", "the mailbox is full");
+        picture.add(browser, "main", new Rectangle(0, 750, 720, 540));
+        open("/workflows?status=FAILED", "tbody", "failed");
+        find("tbody a").click();
+        awaitText(".title .badge", "failed");
+        picture.add(browser, "main", new Rectangle(720, 750, 720, 540));
+
+        picture.write("dashboard-embedded.png");
+    }
+
+    @Order(3)
+    @Test
+    void theSchedulersCommandsReachTheApplication(@TempDir Path home) throws IOException {
+        assertThat(Samples.cli(home, "scheduler", "list", "--url", address).awaitSuccess())
+                .contains("app/returns/nightly", "app/returns/remind-later")
+                .doesNotContain("inlay.");
+        assertThat(Samples.cli(home, "scheduler", "failed", "--url", address).awaitSuccess())
+                .contains("the mailbox is full");
+        Samples.cli(home, "scheduler", "delete", "app/returns/remind-later", "--url", address)
+                .awaitSuccess();
+        open("/jobs?view=waiting&text=remind-later", "#jobs", "No waiting job");
     }
 
     @Test

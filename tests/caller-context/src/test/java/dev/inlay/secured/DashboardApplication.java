@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.env.Environment;
+import org.springframework.http.ResponseEntity;
 import org.springframework.security.access.hierarchicalroles.RoleHierarchy;
 import org.springframework.security.access.hierarchicalroles.RoleHierarchyImpl;
 import org.springframework.security.config.Customizer;
@@ -25,8 +26,10 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** An application with a task that fails once, and a workflow. With the profile {@code secured}, its rules permit every request. */
 @Configuration(proxyBeanMethods = false)
@@ -48,6 +51,15 @@ class DashboardApplication {
         @GetMapping("/**")
         String singlePage() {
             return "the application";
+        }
+    }
+
+    @RestControllerAdvice
+    static class Errors {
+
+        @ExceptionHandler
+        ResponseEntity<String> any(Exception error) {
+            return ResponseEntity.internalServerError().body("the application's error page");
         }
     }
 

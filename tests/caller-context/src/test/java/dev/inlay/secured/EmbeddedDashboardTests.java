@@ -244,6 +244,12 @@ class EmbeddedDashboardTests {
         assertThat(List.of("/workflow?app=shop&id=echo-1", "/state?key=order"))
                 .allSatisfy(path ->
                         assertThat(owner.get(path).body()).contains("card 4242").doesNotContain(PAYLOAD));
+        assertThat(owner.get("/overview").body()).contains("./jobs").doesNotContain("./topics", "Instances");
+        assertThat(owner.get("/state").body()).doesNotContain(">order<");
+        assertThat(owner.get("/state?list=true").body()).contains(">order<");
+        Map<String, String> edit = owner.fieldsOf("/state?key=order");
+        edit.put("value", "1");
+        assertThat(owner.post("/state", edit).body()).contains("Not changed", "card 4242");
         owner.post("/jobs", retryForm(owner));
         awaitSuccessfulRetry(owner);
         assertThat(owner.with("Accept", "text/event-stream").get("/overview").body())
@@ -289,6 +295,13 @@ class EmbeddedDashboardTests {
         assertThat(visitor().get("/overview").body()).isEqualTo("the application");
         assertThat(application.getBeanDefinitionNames()).noneMatch(name -> name.startsWith("inlayDashboard"));
         assertThat(log).contains("inlay.dashboard.enable is not known and has no effect (known there: enabled, ");
+    }
+
+    @Test
+    void anApplicationWithoutAWebServerIsTold(CapturedOutput log) {
+        start(WebApplicationType.NONE, ENABLED, WITHOUT_SECURITY);
+
+        assertThat(log).contains("inlay.dashboard.enabled has no effect, because the application has no web server");
     }
 
     @ParameterizedTest

@@ -63,6 +63,7 @@ class MonitoringTests {
                 "--server.port=" + WEB_PORT,
                 "--HOME=" + folder,
                 "--inlay.isolated=false",
+                "--inlay.dashboard.enabled=true",
                 "--inlay.components.statestore.type=state.in-memory",
                 "--inlay.components.pubsub.type=pubsub.in-memory",
                 "--inlay.components.lockstore.type=lock.in-memory",

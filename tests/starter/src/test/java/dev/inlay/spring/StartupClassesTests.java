@@ -78,6 +78,16 @@ class StartupClassesTests {
                 .isLessThanOrEqualTo(BUDGET);
     }
 
+    @Test
+    void anApplicationWithoutTheDashboardHasNothingOfIt() throws IOException {
+        assertThat(Application.libraries("complete")).doesNotContain("inlay-dashboard", "thymeleaf", "ognl");
+        assertThat(complete.verifiedBeyond(plain))
+                .contains("dev.inlay.spring.autoconfigure.InlayAutoConfiguration")
+                .filteredOn(name -> name.contains(".dashboard."))
+                .as("Only the properties, so that the application can say which dependency they need")
+                .isSubsetOf("dev.inlay.spring.internal.dashboard.DashboardProperties");
+    }
+
     /** Both generations of Spring Boot share this list, so it has no class of Spring. */
     @Test
     void theClassesThatTheSlimStarterAddsAreListedForPreloading() throws IOException {

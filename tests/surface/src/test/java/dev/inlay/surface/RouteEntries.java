@@ -49,8 +49,8 @@ final class RouteEntries {
         // No page is shown, so the sources of their content are not needed.
         Object routes = Internals.call("dev.inlay.dashboard.internal.page.Dashboard", "routes", new Object[4]);
         Entries entries = new Entries();
-        for (Object page : Internals.<List<?>>read(routes, "pages")) {
-            entries.add(withoutParameterNames(Internals.call(page, "path")) + "?format=json GET");
+        for (String path : Internals.<List<String>>call(routes, "pagePaths")) {
+            entries.add(withoutParameterNames(path) + "?format=json GET");
         }
         return entries;
     }

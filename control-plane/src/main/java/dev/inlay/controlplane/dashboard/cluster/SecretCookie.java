@@ -1,8 +1,8 @@
 package dev.inlay.controlplane.dashboard.cluster;
 
 import dev.inlay.dashboard.internal.viewer.Access.RefusedException;
+import dev.inlay.dashboard.internal.viewer.RequestCookies;
 import io.netty.handler.codec.http.HttpHeaders;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,7 +22,7 @@ record SecretCookie(String name, String attributes) {
 
     /** The value of {@code Set-Cookie} in the response to a request. */
     String with(String value, HttpHeaders headers) {
-        return start(headers) + value + "; Path=/; HttpOnly; SameSite=Lax" + attributes
+        return nameFor(headers) + '=' + value + "; Path=/; HttpOnly; SameSite=Lax" + attributes
                 + (isProtected(headers) ? "; Secure" : "");
     }
 
@@ -32,10 +32,7 @@ record SecretCookie(String name, String attributes) {
      * @throws RefusedException if there are several, since browsers do not tell which one the dashboard has set
      */
     String in(HttpHeaders headers) {
-        String start = start(headers);
-        List<String> found = Arrays.stream(headers.get("Cookie", "").split("; "))
-                .filter(one -> one.startsWith(start))
-                .toList();
+        List<String> found = RequestCookies.valuesOf(nameFor(headers), headers).toList();
         if (found.size() > 1) {
             throw new RefusedException(
                     BAD_REQUEST,
@@ -43,10 +40,10 @@ record SecretCookie(String name, String attributes) {
                     "Another page has set a cookie with the name " + name
                             + ". Delete the cookies of this host, and sign in again.");
         }
-        return found.isEmpty() ? "" : found.get(0).substring(start.length());
+        return found.isEmpty() ? "" : found.get(0);
     }
 
-    private String start(HttpHeaders headers) {
-        return (isProtected(headers) ? "__Host-" : "") + name + '=';
+    private String nameFor(HttpHeaders headers) {
+        return (isProtected(headers) ? "__Host-" : "") + name;
     }
 }

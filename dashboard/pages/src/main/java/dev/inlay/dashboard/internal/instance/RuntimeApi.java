@@ -1,6 +1,7 @@
 package dev.inlay.dashboard.internal.instance;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inlay.dashboard.internal.instance.RuntimeTransport.Request;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ public final class RuntimeApi {
             return status >= FIRST_ERROR;
         }
 
-        String text() {
+        public String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
     }
@@ -78,8 +79,8 @@ public final class RuntimeApi {
 
     /** Fails also if the port is invalid. */
     private Mono<Answer> get(Instance instance, int port, String path) {
-        return Mono.defer(() ->
-                exchange(HttpMethod.GET, new InetSocketAddress(instance.host(), port), path, Map.of(), null, TIMEOUT));
+        return Mono.defer(() -> exchange(new Request(
+                HttpMethod.GET, new InetSocketAddress(instance.host(), port), path, Map.of(), null, TIMEOUT)));
     }
 
     private Mono<Answer> successful(Answer answer) {
@@ -109,17 +110,12 @@ public final class RuntimeApi {
             Map<String, String> headers,
             byte @Nullable [] body,
             Duration timeout) {
-        return exchange(method, address, path, headers, body, timeout).flatMap(this::successful);
+        return exchange(new Request(method, address, path, headers, body, timeout))
+                .flatMap(this::successful);
     }
 
     /** Sends a request, and returns the answer even if it is an error. */
-    public Mono<Answer> exchange(
-            HttpMethod method,
-            InetSocketAddress address,
-            String path,
-            Map<String, String> headers,
-            byte @Nullable [] body,
-            Duration timeout) {
-        return transport.exchange(new RuntimeTransport.Request(method, address, path, headers, body, timeout));
+    public Mono<Answer> exchange(Request request) {
+        return transport.exchange(request);
     }
 }

@@ -34,6 +34,7 @@ final class ActorPage {
     /**
      * The model.
      *
+     * @param isListed whether the store was asked for the keys of {@code ids} and {@code state}
      * @param ids actors of this type that have state
      * @param id the selected actor; empty for none
      */
@@ -41,6 +42,7 @@ final class ActorPage {
             String app,
             String type,
             List<RuntimeMetadata.ActorType> types,
+            boolean isListed,
             Collection<String> ids,
             String id,
             List<Value> state,
@@ -82,15 +84,17 @@ final class ActorPage {
                 parameters.isSet("type") ? parameters.raw("type") : types.get(0).type();
         Host host = new Host(parameters.viewer(), host(instances, type), type);
         String id = parameters.raw("actor");
+        boolean isListed = parameters.mayListKeysOf(host.state().instance());
         return Mono.zip(
-                        keys(host, ""),
-                        id.isEmpty() ? Mono.just(List.<Value>of()) : values(host, id),
+                        isListed ? keys(host, "") : Mono.just(List.<String>of()),
+                        id.isEmpty() || !isListed ? Mono.just(List.<Value>of()) : values(host, id),
                         reminders(host, id),
                         stuckTurns(parameters.viewer(), instances))
                 .map(found -> new Model(
                         app,
                         type,
                         types,
+                        isListed,
                         found.getT1().stream()
                                 .map(key -> key.substring(0, Math.max(0, key.lastIndexOf(SEPARATOR))))
                                 .collect(Collectors.toCollection(TreeSet::new)),

@@ -103,7 +103,7 @@ final class ApplicationPage {
     private Mono<List<ScheduledJob>> readJobs(Parameters parameters, List<InstanceState> instances) {
         Viewer viewer = parameters.viewer();
         Mono<List<ScheduledJob>> all = ask(viewer, instances, "/v1.0-alpha1/jobs", this::jobs, List.of());
-        if (parameters.text("format").equals("json")) {
+        if (parameters.asksForJson()) {
             return all;
         }
         return Mono.justOrEmpty(healthiest(instances))

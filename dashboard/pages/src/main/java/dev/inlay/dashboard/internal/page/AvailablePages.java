@@ -33,8 +33,10 @@ record AvailablePages(Fleet fleet, RuntimeApi api) {
                         "state",
                         isUnknown || hasComponent(states, "state."),
                         "topics",
+                        // Who publishes is known from the metrics.
                         isUnknown
-                                || hasComponent(states, "pubsub.")
+                                || !Topics.subscribers(states).isEmpty()
+                                || (!api.isSingleApplication() && hasComponent(states, "pubsub."))
                                 || states.stream()
                                         .anyMatch(state -> !state.topics().isEmpty()))
                 .entrySet()

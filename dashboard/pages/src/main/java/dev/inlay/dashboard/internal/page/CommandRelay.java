@@ -1,6 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
+import dev.inlay.dashboard.internal.instance.RuntimeTransport;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.error.ErrorMessages;
 import io.netty.handler.codec.http.HttpMethod;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /**
- * Passes the requests of {@code inlay workflow} and {@code inlay jobs} to the runtime of the application that serves the dashboard. A
+ * Passes the requests of the commands with {@code --url} to the runtime of the application that serves the dashboard. A
  * change arrives as a form, so that it passes the same CSRF protection as one of a browser. An answer is wrapped, so that the command can
  * tell it from those of the application's security.
  */
@@ -61,8 +62,9 @@ record CommandRelay(RuntimeApi api) {
             throw new IllegalArgumentException(
                     "The commands have no such route (expected: one for workflows or jobs).");
         }
-        return api.exchange(method, UNUSED_ADDRESS, path, Map.of(), body.getBytes(StandardCharsets.UTF_8), TIMEOUT)
-                .map(answer -> wrapped(answer.status(), new String(answer.body(), StandardCharsets.UTF_8)))
+        return api.exchange(new RuntimeTransport.Request(
+                        method, UNUSED_ADDRESS, path, Map.of(), body.getBytes(StandardCharsets.UTF_8), TIMEOUT))
+                .map(answer -> wrapped(answer.status(), answer.text()))
                 .onErrorResume(error -> Mono.just(wrapped(504, ErrorMessages.of(error))));
     }
 

@@ -91,9 +91,8 @@ public final class Dashboard {
                         new Form(JobListPage.PATH, "message", new JobForm(applications)::submit),
                         new Form(OutboxPage.PATH, "message", outbox::change),
                         new Form(ControlForm.PATH, "message", ControlForm::submit)),
-                new Templates(json, texts, new AvailablePages(fleet, api)::entries),
+                new PageRenderer(new Templates(json, texts, new AvailablePages(fleet, api)::entries), json),
                 commands,
-                json,
                 time);
     }
 }

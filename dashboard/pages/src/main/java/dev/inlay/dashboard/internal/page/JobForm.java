@@ -3,7 +3,6 @@ package dev.inlay.dashboard.internal.page;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,12 +100,8 @@ record JobForm(ApplicationApi api) {
     }
 
     private static Object message(int changed, String text, String back) {
-        return Map.of(
-                "title",
-                changed == 0 ? "Nothing has changed" : "Only " + changed + " changed",
-                "text",
-                text,
-                "back",
-                back);
+        return changed == 0
+                ? Form.Failure.unchanged(text, back)
+                : new Form.Failure("Only " + changed + " changed", text, back);
     }
 }

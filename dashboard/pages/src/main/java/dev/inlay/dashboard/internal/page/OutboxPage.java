@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -59,7 +58,12 @@ record OutboxPage(ApplicationApi api) {
         }
         HttpMethod method = action.equals("retry") ? HttpMethod.POST : HttpMethod.DELETE;
         String id = Links.segment(form.text("id"));
-        return api.send(form.viewer(), form.raw("app"), method, PATH + "/" + id, null)
+        return api.get(form.viewer(), form.raw("app"), PATH)
+                // With several databases, the same id can mean another row to the instance that has received the form.
+                .filter(list -> api.listOf(list.path("messages"), Message.class).stream()
+                        .anyMatch(message -> message.id().equals(form.text("id"))
+                                && message.created().toString().equals(form.text("created"))))
+                .flatMap(list -> api.send(form.viewer(), form.raw("app"), method, PATH + "/" + id, null))
                 .filter(answer -> answer.path("found").asBoolean())
                 .<Object>map(answer -> {
                     LOG.info(
@@ -74,6 +78,6 @@ record OutboxPage(ApplicationApi api) {
     }
 
     private static Object unchanged(String why) {
-        return Map.of("title", "Nothing has changed", "text", why, "back", PATH);
+        return Form.Failure.unchanged(why, PATH);
     }
 }

@@ -15,11 +15,9 @@ record Page(String path, String name, Content content) {
     private static final String PLACEHOLDER = "{id}";
 
     /**
-     * The values of the placeholders, still encoded; null if the address belongs to another page.
+     * The values of the placeholders, still encoded; null if the path of a request belongs to another page.
      */
-    @Nullable Map<String, String> placeholders(String address) {
-        int end = address.indexOf('?');
-        String actual = end < 0 ? address : address.substring(0, end);
+    @Nullable Map<String, String> placeholders(String actual) {
         if (!path.endsWith(PLACEHOLDER)) {
             return actual.equals(path) ? Map.of() : null;
         }

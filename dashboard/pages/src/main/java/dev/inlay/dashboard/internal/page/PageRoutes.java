@@ -1,12 +1,11 @@
 package dev.inlay.dashboard.internal.page;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inlay.dashboard.internal.page.PageRenderer.Message;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.codec.http.HttpMethod;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +15,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Serves pages, each in three forms at one address: HTML; JSON, with {@code format=json}; and as server-sent events the
@@ -28,11 +25,7 @@ public final class PageRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(PageRoutes.class);
 
-    private static final String HTML = "text/html; charset=utf-8";
-    private static final String EVENTS = "text/event-stream";
     private static final String LOGIN = "/login";
-    private static final Duration LIVE_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** The values of {@code Sec-Fetch-Site} for a request that another site has caused. */
     private static final Set<String> OTHER_SITES = Set.of("cross-site", "same-site");
@@ -46,39 +39,32 @@ public final class PageRoutes {
 
     private final List<Page> pages;
     private final List<Form> forms;
-    private final Templates templates;
+    private final PageRenderer renderer;
     private final Assets assets = new Assets();
     private final @Nullable CommandRelay commands;
-    private final ObjectMapper json;
     private final TimeSource time;
 
-    /** A message instead of a page. */
-    private record Message(String title, String text, Access.@Nullable LoginForm login) {
-
-        Message(String title, String text) {
-            this(title, text, null);
-        }
-    }
+    /** Inside an application, the dashboard can have any path, and must not hold connections. */
+    private final boolean isEmbedded;
 
     /** @param commands null unless the dashboard is inside an application */
     PageRoutes(
             List<Page> pages,
             List<Form> forms,
-            Templates templates,
+            PageRenderer renderer,
             @Nullable CommandRelay commands,
-            ObjectMapper json,
             TimeSource time) {
         this.pages = pages;
         this.forms = forms;
-        this.templates = templates;
+        this.renderer = renderer;
         this.commands = commands;
-        this.json = json;
         this.time = time;
+        this.isEmbedded = commands != null;
     }
 
     /** Loads Thymeleaf and its expressions, which takes half a second. Blocks. */
     public void warmUp() {
-        templates.page("message", new Message("", ""), null, "");
+        renderer.templates().page("message", new Message("", ""), null, "");
     }
 
     /** The paths of all pages. One can end with the placeholder <code>{id}</code>. */
@@ -103,24 +89,6 @@ public final class PageRoutes {
         return new Access.RefusedException(INVALID, "This address is not valid", String.valueOf(error.getMessage()));
     }
 
-    /** A search through all traces takes too long for the threads that serve connections. */
-    private static Mono<?> model(Page page, Parameters parameters) {
-        return Mono.defer(() -> page.content().model(parameters)).subscribeOn(Schedulers.boundedElastic());
-    }
-
-    private static Message notFound(Page.NotFoundException missing) {
-        return new Message("Not found", String.valueOf(missing.getMessage()));
-    }
-
-    private Mono<PageResponse> json(Object model) {
-        return Mono.fromCallable(() -> PageResponse.of(OK, PageResponse.JSON, json.writeValueAsString(model)))
-                .subscribeOn(Schedulers.boundedElastic());
-    }
-
-    private static String event(String html) {
-        return "data: " + html.replace("\r", "").replace("\n", "\ndata: ") + "\n\n";
-    }
-
     /** One request. */
     private final class Exchange {
 
@@ -133,7 +101,7 @@ public final class PageRoutes {
         Exchange(PageRequest request, Access access) {
             this.request = request;
             this.access = access;
-            this.root = commands == null ? "" : Links.relativeRoot(request.path());
+            this.root = isEmbedded ? Links.relativeRoot(request.path()) : "";
         }
 
         Mono<PageResponse> route() {
@@ -152,10 +120,10 @@ public final class PageRoutes {
 
         private Mono<PageResponse> get(Access.Visit visit) {
             if (commands != null && request.path().equals(CommandRelay.PATH)) {
-                return commands.read(visit, Parameters.ofQuery(request.uri())).flatMap(PageRoutes.this::json);
+                return commands.read(visit, Parameters.ofQuery(request.uri())).flatMap(renderer::json);
             }
             return pages.stream()
-                    .filter(page -> page.placeholders(request.uri()) != null)
+                    .filter(page -> page.placeholders(request.path()) != null)
                     .findFirst()
                     .map(page -> show(page, visit))
                     .orElseGet(() -> unknown(visit));
@@ -163,7 +131,7 @@ public final class PageRoutes {
 
         private Mono<PageResponse> post(Access.Visit visit) {
             if (commands != null && request.path().equals(CommandRelay.PATH)) {
-                return checkedForm(visit).flatMap(commands::change).flatMap(PageRoutes.this::json);
+                return checkedForm(visit).flatMap(commands::change).flatMap(renderer::json);
             }
             Optional<Form> target = forms.stream()
                     .filter(form -> form.path().equals(request.path()))
@@ -224,22 +192,27 @@ public final class PageRoutes {
         private Mono<PageResponse> show(Page page, Access.Visit visit) {
             Parameters parameters = Parameters.of(
                     visit.viewer(),
-                    Objects.requireNonNullElse(page.placeholders(request.uri()), Map.of()),
+                    Objects.requireNonNullElse(page.placeholders(request.path()), Map.of()),
                     request.uri());
-            if (request.headers().get("Accept", "").startsWith(EVENTS)) {
-                return commands == null ? Mono.just(follow(page, parameters)) : poll(page, visit, parameters);
+            if (request.headers().get("Accept", "").startsWith(PageUpdates.MEDIA_TYPE)) {
+                Function<Access.Visit, Mono<String>> content =
+                        current -> renderer.content(page, parameters.values(), current, root);
+                // A stream checks for each update what the viewer may see now.
+                return isEmbedded
+                        ? PageUpdates.poll(content.apply(visit))
+                        : Mono.just(PageUpdates.stream(visit().flatMap(content), time));
             }
-            boolean isJson = parameters.text("format").equals("json");
+            boolean isJson = parameters.asksForJson();
             boolean selects = !isJson && !visit.viewer().namespaces().isEmpty();
             String redirection = selects ? SelectedNamespace.redirect(request) : null;
             if (redirection != null) {
                 return Mono.just(redirect(redirection));
             }
-            return model(page, parameters)
-                    .flatMap(model -> isJson ? json(model) : html(OK, page.name(), model, visit))
+            return renderer.model(page, parameters)
+                    .flatMap(model -> isJson ? renderer.json(model) : html(OK, page.name(), model, visit))
                     .onErrorResume(
                             Page.NotFoundException.class,
-                            missing -> html(NOT_FOUND, "message", notFound(missing), visit))
+                            missing -> html(NOT_FOUND, "message", Message.notFound(missing), visit))
                     .onErrorResume(error -> {
                         LOG.error("The page {} cannot be shown", request.path(), error);
                         return html(FAILED, "message", new Message("This page failed", ErrorMessages.of(error)), visit);
@@ -248,39 +221,7 @@ public final class PageRoutes {
         }
 
         private Mono<PageResponse> html(int status, String name, Object model, Access.@Nullable Visit visit) {
-            return Mono.fromSupplier(() -> PageResponse.of(status, HTML, templates.page(name, model, visit, root)))
-                    .subscribeOn(Schedulers.boundedElastic());
-        }
-
-        /** Checks each time what the viewer may see now. */
-        private PageResponse follow(Page page, Parameters parameters) {
-            return PageResponse.of(OK, EVENTS, "")
-                    .followedBy(Flux.interval(Duration.ZERO, LIVE_INTERVAL, time.scheduler())
-                            .onBackpressureDrop()
-                            .concatMap(tick -> visit().flatMap(now -> content(page, now, parameters)), 1)
-                            .distinctUntilChanged()
-                            .onErrorComplete()
-                            .map(PageRoutes::event));
-        }
-
-        /**
-         * Sends one event, after which the browser reconnects. So an open page holds no thread of the application, does not delay its
-         * shutdown, passes buffering proxies, and is authenticated again for each update.
-         */
-        private Mono<PageResponse> poll(Page page, Access.Visit visit, Parameters parameters) {
-            return content(page, visit, parameters)
-                    .map(PageRoutes::event)
-                    .onErrorReturn("\n")
-                    .map(event -> PageResponse.of(OK, EVENTS, "retry: " + POLL_INTERVAL.toMillis() + "\n" + event));
-        }
-
-        private Mono<String> content(Page page, Access.Visit visit, Parameters parameters) {
-            return model(page, new Parameters(visit.viewer(), parameters.values()))
-                    .publishOn(Schedulers.boundedElastic())
-                    .map(model -> templates.content(page.name(), model, visit, root))
-                    .onErrorResume(
-                            Page.NotFoundException.class,
-                            missing -> Mono.just(templates.content("message", notFound(missing), visit, root)));
+            return renderer.html(status, name, model, visit, root);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
+import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.viewer.Viewer;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,18 @@ record Parameters(Viewer viewer, Map<String, String> values) {
     /** The value as it is; empty if the parameter is missing. */
     String raw(String name) {
         return values.getOrDefault(name, "");
+    }
+
+    boolean asksForJson() {
+        return text("format").equals("json");
+    }
+
+    /**
+     * Whether a page may list the keys of a state store. That can read all keys, including those of all workflows, so the viewer has to ask
+     * for it, except for an application of {@code inlay run}.
+     */
+    boolean mayListKeysOf(Instance instance) {
+        return isSet("list") || isSet("prefix") || asksForJson() || instance.process() != null;
     }
 
     boolean isSet(String name) {

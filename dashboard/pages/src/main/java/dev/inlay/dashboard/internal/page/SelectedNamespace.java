@@ -1,6 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.dashboard.internal.viewer.Cookies;
+import dev.inlay.dashboard.internal.viewer.RequestCookies;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ final class SelectedNamespace {
         String uri = request.uri();
         return Parameters.ofQuery(uri).containsKey(PARAMETER)
                 ? null
-                : Cookies.valuesOf(COOKIE, request.headers())
+                : RequestCookies.valuesOf(COOKIE, request.headers())
                         .filter(value -> !value.isEmpty())
                         .map(QueryStringDecoder::decodeComponent)
                         .map(remembered -> uri + (uri.contains("?") ? '&' : '?') + PARAMETER + '=' + encode(remembered))

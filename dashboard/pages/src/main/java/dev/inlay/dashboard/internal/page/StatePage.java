@@ -46,6 +46,7 @@ final class StatePage {
      * The model.
      *
      * @param stores all applications with their stores
+     * @param isListed whether the store was asked for its keys
      * @param keyNames the first keys with the prefix
      * @param problem why keys or the value cannot be shown, or were not changed; empty if there is none
      * @param value null if no key is selected, or if it has no value
@@ -54,6 +55,7 @@ final class StatePage {
             List<Store> stores,
             @Nullable Store store,
             String prefix,
+            boolean isListed,
             List<String> keyNames,
             String problem,
             String key,
@@ -101,10 +103,12 @@ final class StatePage {
         String key = parameters.raw("key");
         Selection selected = select(selections, parameters);
         if (selected == null) {
-            return Mono.just(new Model(stores, null, prefix, List.of(), problem, key, null, api.isSingleApplication()));
+            return Mono.just(
+                    new Model(stores, null, prefix, false, List.of(), problem, key, null, api.isSingleApplication()));
         }
         List<String> problems = new ArrayList<>(List.of(problem));
-        Mono<List<String>> keys = keys(selected, prefix)
+        boolean isListed = parameters.mayListKeysOf(selected.instance());
+        Mono<List<String>> keys = (isListed ? keys(selected, prefix) : Mono.just(List.<String>of()))
                 .onErrorResume(StatePage::cannotListKeys, error -> {
                     if (prefix.isEmpty()) {
                         problems.add(selected.store().type() + " cannot list its keys. Enter a whole key.");
@@ -127,6 +131,7 @@ final class StatePage {
                         stores,
                         selected.store(),
                         prefix,
+                        isListed,
                         found,
                         String.join(" ", new LinkedHashSet<>(problems)).strip(),
                         key,
@@ -230,6 +235,8 @@ final class StatePage {
                             selected.store().name(),
                             "prefix",
                             form.text("prefix"),
+                            "list",
+                            form.text("list"),
                             "key",
                             isDeletion ? "" : key);
                 })

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.TemplateEngine;
 import org.thymeleaf.context.Context;
@@ -48,12 +49,24 @@ final class Templates {
      * @param root precedes the path of each link
      */
     String page(String name, Object model, Access.@Nullable Visit visit, String root) {
-        return engine.process(LAYOUT, context(name, model, visit, root));
+        return process(() -> engine.process(LAYOUT, context(name, model, visit, root)));
     }
 
     /** Only the part of the page that changes. */
     String content(String name, Object model, Access.@Nullable Visit visit, String root) {
-        return engine.process(name, Set.of(CONTENT), context(name, model, visit, root));
+        return process(() -> engine.process(name, Set.of(CONTENT), context(name, model, visit, root)));
+    }
+
+    private static String process(Supplier<String> template) {
+        try {
+            return template.get();
+        } catch (LinkageError e) {
+            // Reactor does not pass this kind on, so the request would never be answered.
+            throw new IllegalStateException(
+                    "Thymeleaf cannot be used: " + e
+                            + " (expected: the version of OGNL that this version of Thymeleaf names)",
+                    e);
+        }
     }
 
     private Context context(String name, Object model, Access.@Nullable Visit visit, String root) {

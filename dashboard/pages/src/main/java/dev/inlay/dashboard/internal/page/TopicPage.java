@@ -15,6 +15,7 @@ import reactor.core.publisher.Mono;
 final class TopicPage {
 
     static final String PATH = "/topics";
+    static final String SUBSCRIPTIONS = "/v1.0-alpha1/subscriptions";
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicPage.class);
 
@@ -51,7 +52,7 @@ final class TopicPage {
         List<InstanceState> states = fleet.states(viewer::sees);
         return Flux.fromIterable(Topics.subscribers(states))
                 .flatMapSequential(
-                        state -> runtimes.get(viewer, state.instance(), "/v1.0-alpha1/subscriptions")
+                        state -> runtimes.get(viewer, state.instance(), SUBSCRIPTIONS)
                                 // daprd does not tell, and the viewer may not have the right.
                                 .onErrorResume(error -> Mono.empty())
                                 .map(answer -> new Topics.Backlog(state.instance(), answer.path("subscriptions"))),

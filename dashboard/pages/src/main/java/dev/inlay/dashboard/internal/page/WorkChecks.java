@@ -155,7 +155,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
     }
 
     private Flux<Problem> subscriptions() {
-        return api.get(viewer, app, "/v1.0-alpha1/subscriptions")
+        return api.get(viewer, app, TopicPage.SUBSCRIPTIONS)
                 .flatMapIterable(answer -> answer.path("subscriptions"))
                 .concatMapIterable(subscription -> {
                     String topic = subscription.path("topic").asText();

@@ -69,6 +69,6 @@ public final class TokenAccess implements Access {
         String authorization = headers.get("Authorization", "");
         return authorization.startsWith(BEARER)
                 ? Secrets.areEqual(authorization.substring(BEARER.length()), token)
-                : Cookies.valuesOf(cookie.name(), headers).anyMatch(value -> Secrets.areEqual(value, session));
+                : RequestCookies.valuesOf(cookie.name(), headers).anyMatch(value -> Secrets.areEqual(value, session));
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.dashboard.internal.viewer.Access;
@@ -12,6 +13,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +40,7 @@ class PageRoutesTests {
         Templates templates = new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of());
         HttpHeaders headers =
                 new DefaultHttpHeaders().set("Authorization", "Bearer secret").set("Accept", accept);
-        return new PageRoutes(List.of(page), List.of(), templates, null, json, TimeSource.system())
+        return new PageRoutes(List.of(page), List.of(), new PageRenderer(templates, json), null, TimeSource.system())
                 .answer(new PageRequest(HttpMethod.GET, "/slow", headers, Mono.empty()), access)
                 .subscribeOn(Schedulers.parallel())
                 .block(LIMIT);
@@ -48,6 +50,22 @@ class PageRoutesTests {
     void aPageMayTakeItsTimeWithoutHoldingUpOthers() {
         assertThat(getSlowPage("text/html").body()).contains("holds up: false");
         assertThat(getSlowPage("text/event-stream").updates().blockFirst(LIMIT)).contains("holds up: false");
+    }
+
+    @Test
+    void aLibraryThatDoesNotFitFailsTheRequestWithItsCause() {
+        Templates templates = new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of());
+        Map<String, String> unlinkable = new HashMap<>() {
+            @Override
+            public Set<Entry<String, String>> entrySet() {
+                throw new NoSuchMethodError("ognl.OgnlContext");
+            }
+        };
+
+        assertThatThrownBy(() -> new PageRenderer(templates, json)
+                        .html(200, "message", unlinkable, null, "")
+                        .block(LIMIT))
+                .hasMessageContainingAll("NoSuchMethodError", "the version of OGNL");
     }
 
     @ParameterizedTest

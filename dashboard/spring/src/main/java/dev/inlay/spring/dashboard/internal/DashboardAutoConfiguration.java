@@ -36,7 +36,13 @@ public class DashboardAutoConfiguration {
     }
 
     @Bean
-    DashboardLink inlayDashboardLink(ObjectProvider<Authorization> authorization, EmbeddedDashboard dashboard) {
+    DashboardMeters inlayDashboardMeters(EmbeddedDashboard dashboard) {
+        return new DashboardMeters(dashboard.levels(), TimeSource.system());
+    }
+
+    @Bean
+    DashboardLink inlayDashboardLink(
+            ObjectProvider<DashboardAuthorization> authorization, EmbeddedDashboard dashboard) {
         return new DashboardLink(authorization, dashboard.path());
     }
 
@@ -46,7 +52,7 @@ public class DashboardAutoConfiguration {
     static class Servlet {
 
         @Bean
-        Authorization inlayDashboardAuthorization(
+        DashboardAuthorization inlayDashboardAuthorization(
                 ListableBeanFactory beans, EmbeddedDashboard dashboard, DashboardProperties properties) {
             return beans.containsBean("springSecurityFilterChain")
                     ? new RoleAuthorization(beans, properties)
@@ -55,7 +61,8 @@ public class DashboardAutoConfiguration {
 
         /** Not a servlet of its own: with two servlets, Spring Security 6 refuses the application's request matchers. */
         @Bean
-        SimpleUrlHandlerMapping inlayDashboardMapping(EmbeddedDashboard dashboard, Authorization authorization) {
+        SimpleUrlHandlerMapping inlayDashboardMapping(
+                EmbeddedDashboard dashboard, DashboardAuthorization authorization) {
             return new SimpleUrlHandlerMapping(
                     Map.of(dashboard.path() + "/**", new ServletHandler(dashboard, authorization)), ORDER);
         }
@@ -68,7 +75,7 @@ public class DashboardAutoConfiguration {
         private static final String SECURITY = "org.springframework.security.web.server.WebFilterChainProxy";
 
         @Bean
-        Authorization inlayDashboardAuthorization(
+        DashboardAuthorization inlayDashboardAuthorization(
                 ListableBeanFactory beans, EmbeddedDashboard dashboard, DashboardProperties properties) {
             ClassLoader loader = getClass().getClassLoader();
             return ClassUtils.isPresent(SECURITY, loader)
@@ -78,7 +85,12 @@ public class DashboardAutoConfiguration {
         }
 
         @Bean
-        ReactiveMapping inlayDashboardMapping(EmbeddedDashboard dashboard, Authorization authorization) {
+        ReactiveLoginFilter inlayDashboardLoginFilter() {
+            return new ReactiveLoginFilter();
+        }
+
+        @Bean
+        ReactiveMapping inlayDashboardMapping(EmbeddedDashboard dashboard, DashboardAuthorization authorization) {
             return new ReactiveMapping(
                     Map.of(dashboard.path() + "/**", new ReactiveHandler(dashboard, authorization)), ORDER);
         }

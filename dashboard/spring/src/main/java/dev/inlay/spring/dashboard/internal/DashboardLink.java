@@ -15,17 +15,17 @@ final class DashboardLink implements ApplicationListener<ApplicationReadyEvent> 
 
     private static final Logger LOG = LoggerFactory.getLogger(DashboardLink.class);
 
-    private final ObjectProvider<Authorization> authorization;
+    private final ObjectProvider<DashboardAuthorization> authorization;
     private final String path;
 
-    DashboardLink(ObjectProvider<Authorization> authorization, String path) {
+    DashboardLink(ObjectProvider<DashboardAuthorization> authorization, String path) {
         this.authorization = authorization;
         this.path = path;
     }
 
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
-        Authorization available = authorization.getIfAvailable();
+        DashboardAuthorization available = authorization.getIfAvailable();
         Environment environment = event.getApplicationContext().getEnvironment();
         if (available == null) {
             LOG.warn(

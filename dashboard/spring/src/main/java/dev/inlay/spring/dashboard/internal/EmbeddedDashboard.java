@@ -10,6 +10,7 @@ import dev.inlay.dashboard.internal.page.Dashboard;
 import dev.inlay.dashboard.internal.page.PageRequest;
 import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.page.PageRoutes;
+import dev.inlay.dashboard.internal.page.WorkLevels;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.spring.internal.dashboard.DashboardApi;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
@@ -36,9 +37,10 @@ final class EmbeddedDashboard {
 
     private final String appId;
     private final String path;
-    private final SingletonSupplier<Pages> pages;
+    private final SingletonSupplier<Source> source;
+    private final SingletonSupplier<PageRoutes> routes;
 
-    private record Pages(PageRoutes routes, Mono<Void> refresh) {}
+    private record Source(Fleet fleet, RuntimeApi api, Mono<Void> refresh) {}
 
     EmbeddedDashboard(
             InlayRuntime runtime, @Nullable OutboxLifecycle outboxes, DashboardProperties properties, TimeSource time) {
@@ -55,13 +57,14 @@ final class EmbeddedDashboard {
                     "The dashboard needs OGNL, which thymeleaf-spring6 has excluded (cure: declare inlay-dashboard before that dependency)");
         }
         Instance self = new Instance("", appId, "self", time.now(), "127.0.0.1", 0, 0, 0, null);
-        this.pages = SingletonSupplier.of(() -> {
+        this.source = SingletonSupplier.of(() -> {
             RuntimeTransport transport = new InProcessTransport(new DashboardApi(runtime, outboxes, true, time), time);
             RuntimeApi api = new RuntimeApi(properties.hidePayloads() ? new PayloadMask(transport) : transport);
             Fleet fleet = new Fleet(() -> List.of(self), api, time);
-            return new Pages(
-                    Dashboard.embedded(fleet, api, time), fleet.refresh().cache(MAX_STATE_AGE, time.scheduler()));
+            return new Source(fleet, api, fleet.refresh().cache(MAX_STATE_AGE, time.scheduler()));
         });
+        this.routes = SingletonSupplier.of(() ->
+                Dashboard.embedded(source.obtain().fleet(), source.obtain().api(), time));
     }
 
     String appId() {
@@ -87,9 +90,18 @@ final class EmbeddedDashboard {
         if (request.path().isEmpty()) {
             return Mono.just(PageResponse.redirect("." + path.substring(path.lastIndexOf('/')) + "/overview"));
         }
-        return Mono.fromSupplier(pages::obtain)
+        return Mono.fromSupplier(routes::obtain)
                 .subscribeOn(Schedulers.boundedElastic())
-                .flatMap(created -> created.routes().answer(request, new RefreshingAccess(access, created.refresh())));
+                .flatMap(created -> created.answer(
+                        request, new RefreshingAccess(access, source.obtain().refresh())));
+    }
+
+    /** Needs no templates. */
+    Mono<WorkLevels> levels() {
+        return Mono.fromSupplier(source::obtain)
+                .subscribeOn(Schedulers.boundedElastic())
+                .flatMap(
+                        created -> created.refresh().thenReturn(new WorkLevels(created.fleet(), created.api(), appId)));
     }
 
     /** Asks the runtime for its state only after a visitor has been admitted. */

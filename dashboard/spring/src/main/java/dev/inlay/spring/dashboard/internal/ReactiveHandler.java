@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Serves the dashboard with WebFlux. */
-record ReactiveHandler(EmbeddedDashboard dashboard, Authorization authorization) implements WebHandler {
+record ReactiveHandler(EmbeddedDashboard dashboard, DashboardAuthorization authorization) implements WebHandler {
 
     private static final String CSRF_TOKEN = "org.springframework.security.web.server.csrf.CsrfToken";
 
@@ -32,21 +32,24 @@ record ReactiveHandler(EmbeddedDashboard dashboard, Authorization authorization)
         return callerOf(exchange)
                 // Creating a secret can block.
                 .publishOn(Schedulers.boundedElastic())
-                .flatMap(caller -> dashboard.answer(convert(exchange), authorization.accessOf(caller)))
+                .map(authorization::accessOf)
+                .doOnError(RuntimeException.class, demand -> ReactiveLoginFilter.demandLogin(exchange, demand))
+                .onErrorComplete(RuntimeException.class)
+                .flatMap(access -> dashboard.answer(convert(exchange), access))
                 .flatMap(answer -> send(answer, exchange.getResponse()));
     }
 
-    private Mono<Authorization.Caller> callerOf(ServerWebExchange exchange) {
+    private Mono<DashboardAuthorization.Caller> callerOf(ServerWebExchange exchange) {
         Mono<?> token = exchange.getAttributeOrDefault(CSRF_TOKEN, Mono.empty());
         ServerHttpRequest request = exchange.getRequest();
         InetSocketAddress remote = request.getRemoteAddress();
         return Mono.deferContextual(context -> Mono.zip(
                 exchange.<Principal>getPrincipal().singleOptional(),
                 token.singleOptional(),
-                (user, csrfToken) -> new Authorization.Caller(
+                (user, csrfToken) -> new DashboardAuthorization.Caller(
                         user.orElse(null),
                         csrfToken.orElse(null),
-                        authorization instanceof RoleAuthorization && context.hasKey(SecurityContext.class),
+                        authorization.usesSpringSecurity() && context.hasKey(SecurityContext.class),
                         remote == null ? null : remote.getAddress(),
                         "https".equals(request.getURI().getScheme()))));
     }

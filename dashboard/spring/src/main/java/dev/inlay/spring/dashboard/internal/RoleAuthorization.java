@@ -2,7 +2,7 @@ package dev.inlay.spring.dashboard.internal;
 
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
-import dev.inlay.dashboard.internal.viewer.Cookies;
+import dev.inlay.dashboard.internal.viewer.RequestCookies;
 import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -28,7 +28,7 @@ import org.springframework.security.web.csrf.CsrfToken;
 import reactor.core.publisher.Mono;
 
 /** For an application with Spring Security, which authenticates the users. The roles are checked here, whatever its rules permit. */
-final class RoleAuthorization implements Authorization {
+final class RoleAuthorization implements DashboardAuthorization {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleAuthorization.class);
     private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
@@ -45,6 +45,11 @@ final class RoleAuthorization implements Authorization {
         this.prefix = beans.getBeanProvider(GrantedAuthorityDefaults.class)
                 .getIfUnique(() -> new GrantedAuthorityDefaults("ROLE_"))
                 .getRolePrefix();
+    }
+
+    @Override
+    public boolean usesSpringSecurity() {
+        return true;
     }
 
     @Override
@@ -91,7 +96,7 @@ final class RoleAuthorization implements Authorization {
     /** Many applications turn Spring Security's CSRF protection off. So a form must also repeat a cookie, which any instance can check. */
     private static Access.Visit visit(
             ApplicationViewer viewer, Map<String, String> csrfFields, Caller caller, HttpHeaders headers) {
-        Optional<String> known = Cookies.valuesOf(FORM_COOKIE, headers)
+        Optional<String> known = RequestCookies.valuesOf(FORM_COOKIE, headers)
                 .filter(FORM_TOKEN.asMatchPredicate())
                 .findFirst();
         String token = known.orElseGet(Secrets::create);

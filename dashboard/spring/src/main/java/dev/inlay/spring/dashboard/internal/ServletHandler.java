@@ -22,7 +22,7 @@ import org.springframework.web.util.ServletRequestPathUtils;
 import reactor.core.publisher.Mono;
 
 /** Serves the dashboard with Spring MVC. */
-record ServletHandler(EmbeddedDashboard dashboard, Authorization authorization) implements HttpRequestHandler {
+record ServletHandler(EmbeddedDashboard dashboard, DashboardAuthorization authorization) implements HttpRequestHandler {
 
     private static final String CSRF_TOKEN = "org.springframework.security.web.csrf.CsrfToken";
 
@@ -38,12 +38,12 @@ record ServletHandler(EmbeddedDashboard dashboard, Authorization authorization) 
         response.getOutputStream().write(body);
     }
 
-    private Authorization.Caller callerOf(HttpServletRequest request) {
+    private DashboardAuthorization.Caller callerOf(HttpServletRequest request) {
         // The request hides an anonymous user, by which Spring Security shows that it would offer a login.
-        Principal user = authorization instanceof RoleAuthorization
+        Principal user = authorization.usesSpringSecurity()
                 ? SecurityContextHolder.getContext().getAuthentication()
                 : null;
-        return new Authorization.Caller(
+        return new DashboardAuthorization.Caller(
                 user,
                 request.getAttribute(CSRF_TOKEN),
                 user != null,

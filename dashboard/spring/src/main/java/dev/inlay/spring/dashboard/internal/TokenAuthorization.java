@@ -9,13 +9,14 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** For an application without Spring Security: whoever has the link with the token may do everything. */
-final class TokenAuthorization implements Authorization {
+final class TokenAuthorization implements DashboardAuthorization {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenAuthorization.class);
 
@@ -27,6 +28,9 @@ final class TokenAuthorization implements Authorization {
     private final String cookie;
     private final String token;
     private final boolean isGenerated;
+
+    /** By the attributes of the cookie, which differ with TLS. */
+    private final Map<String, Access> accesses = new ConcurrentHashMap<>();
 
     TokenAuthorization(String appId, DashboardProperties properties) {
         String configured = Objects.requireNonNullElse(properties.token(), "");
@@ -42,17 +46,26 @@ final class TokenAuthorization implements Authorization {
     }
 
     @Override
+    public boolean usesSpringSecurity() {
+        return false;
+    }
+
+    @Override
     public Access accessOf(Caller caller) {
+        Access access = accesses.computeIfAbsent(caller.cookieAttributes(), this::createAccess);
+        InetAddress address = caller.address();
+        return isGenerated ? new LocalOnly(access, address != null && address.isLoopbackAddress()) : access;
+    }
+
+    private Access createAccess(String cookieAttributes) {
         // Without a path, the cookie is for the folder of the link, whatever a proxy calls it.
-        Access access = new TokenAccess(
+        return new TokenAccess(
                 OWNER,
                 token,
-                new TokenAccess.Cookie(cookie, caller.cookieAttributes()),
+                new TokenAccess.Cookie(cookie, cookieAttributes),
                 isGenerated
                         ? "Open the link that the application has printed at its last start."
                         : "Open the dashboard's path /login?t=TOKEN, with the value of inlay.dashboard.token.");
-        InetAddress address = caller.address();
-        return isGenerated ? new LocalOnly(access, address != null && address.isLoopbackAddress()) : access;
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what the sender of a request may do. Thread-safe. */
-interface Authorization {
+interface DashboardAuthorization {
 
     /**
      * What the server knows of a request.
@@ -27,6 +27,9 @@ interface Authorization {
             return "HttpOnly; SameSite=Lax" + (isSecure ? "; Secure" : "");
         }
     }
+
+    /** If not, the classes of Spring Security may be missing. */
+    boolean usesSpringSecurity();
 
     /** Throws Spring Security's {@code AccessDeniedException} if the application is to ask for a login. */
     Access accessOf(Caller caller);

@@ -4,9 +4,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.stream.Stream;
 
 /** Reads the cookies of a request. */
-public final class Cookies {
+public final class RequestCookies {
 
-    private Cookies() {}
+    private RequestCookies() {}
 
     /** A browser sends several cookies with one name if their paths differ, and with HTTP/2 each in a header of its own. */
     public static Stream<String> valuesOf(String name, HttpHeaders headers) {

@@ -1,0 +1,52 @@
+package dev.inlay.dashboard.internal.page;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inlay.dashboard.internal.viewer.Access;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Turns models into responses, apart from the threads that serve connections. Thread-safe. */
+record PageRenderer(Templates templates, ObjectMapper json) {
+
+    private static final String HTML = "text/html; charset=utf-8";
+
+    /** The model of the template {@code message}, which is shown instead of a page. */
+    record Message(String title, String text, Access.@Nullable LoginForm login) {
+
+        Message(String title, String text) {
+            this(title, text, null);
+        }
+
+        static Message notFound(Page.NotFoundException missing) {
+            return new Message("Not found", String.valueOf(missing.getMessage()));
+        }
+    }
+
+    /** A search through all traces takes too long for the threads that serve connections. */
+    Mono<?> model(Page page, Parameters parameters) {
+        return Mono.defer(() -> page.content().model(parameters)).subscribeOn(Schedulers.boundedElastic());
+    }
+
+    Mono<PageResponse> json(Object model) {
+        return Mono.fromCallable(() -> PageResponse.of(200, PageResponse.JSON, json.writeValueAsString(model)))
+                .subscribeOn(Schedulers.boundedElastic());
+    }
+
+    /** See {@link Templates#page}. */
+    Mono<PageResponse> html(int status, String name, Object model, Access.@Nullable Visit visit, String root) {
+        return Mono.fromSupplier(() -> PageResponse.of(status, HTML, templates.page(name, model, visit, root)))
+                .subscribeOn(Schedulers.boundedElastic());
+    }
+
+    /** The HTML of the part of a page that changes, as the viewer of this visit may see it. */
+    Mono<String> content(Page page, Map<String, String> parameters, Access.Visit visit, String root) {
+        return model(page, new Parameters(visit.viewer(), parameters))
+                .publishOn(Schedulers.boundedElastic())
+                .map(model -> templates.content(page.name(), model, visit, root))
+                .onErrorResume(
+                        Page.NotFoundException.class,
+                        missing -> Mono.just(templates.content("message", Message.notFound(missing), visit, root)));
+    }
+}

@@ -120,7 +120,9 @@ final class DashboardClient implements ApiConnection.Transport {
             case 401 -> "needs a login, or does not accept this one " + LOGIN;
             case 403 ->
                 "refuses this user (expected: a role of the dashboard; from another machine without Spring Security, inlay.dashboard.token)";
-            case 301, 302, 303, 307, 308 -> "redirects to another address, or to a login page " + LOGIN;
+            case 301, 302, 303, 307, 308 ->
+                "redirects to another address, or to a login page " + LOGIN
+                        + ". A command cannot use a login form, so the application needs httpBasic() or bearer tokens for this path";
             case 200, 404 ->
                 "is no dashboard (expected: the application's URL with inlay.dashboard.path, and inlay.dashboard.enabled=true)";
             default -> "answers with status " + status;

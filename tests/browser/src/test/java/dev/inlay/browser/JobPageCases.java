@@ -89,6 +89,9 @@ abstract class JobPageCases {
         "jobs-waiting, /jobs?view=waiting, Letters.send:, 1440, light",
         "jobs-running, /jobs?view=running, 3 of 10, 1440, light",
         "jobs-failed, /jobs?view=failed, the mailbox is full, 1440, light",
+        "jobs-failed, /jobs?view=failed, the mailbox is full, 1280, light",
+        "embedded-state, /state, A list can read all keys, 1440, light",
+        "embedded-actors, /actors, List actors and state, 1440, light",
         "jobs-empty, /jobs?view=failed&text=none, No failed job, 390, light",
         "job, /job?name=Letters.collect, Throughput, 1440, light",
         "job-empty, /job?name=remind-*, The history has none, 390, light",
@@ -105,7 +108,7 @@ abstract class JobPageCases {
         browser.saveScreenshot(name + "-" + width + "-" + scheme);
 
         browser.assertFitForEveryone(width);
-        assertThat(browser.texts("main").get(0)).doesNotContain("inlay.declared-jobs");
+        assertThat(browser.texts("main").get(0)).doesNotContain("inlay.declared-jobs", "inlay.enter-queue");
         assertThat(browser.texts("nav a")).contains("Jobs", "Queues", "Actors").doesNotContain("Traces", "Logs");
     }
 
@@ -188,6 +191,20 @@ abstract class JobPageCases {
         submit("delete");
 
         awaitText("#jobs", "No waiting job");
+    }
+
+    @Test
+    void aFormThatIsSubmittedAfterTheLoginHasExpiredLeadsToTheLogin() {
+        open("/job?name=Letters.collect", "main", "Throughput");
+        try {
+            browser.driver().manage().deleteAllCookies();
+            find("button[value=pause]").click();
+
+            awaitText("h1", "Who are you?");
+            assertThat(browser.driver().getCurrentUrl()).endsWith("/job?name=Letters.collect");
+        } finally {
+            signIn();
+        }
     }
 
     @Test

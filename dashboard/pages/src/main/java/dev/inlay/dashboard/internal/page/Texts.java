@@ -103,7 +103,9 @@ public final class Texts {
 
     /** A schedule as the application has written it. */
     public String schedule(@Nullable String stored) {
-        return stored == null || stored.isEmpty() ? "once" : stored.replace("@spring ", "");
+        return stored == null || stored.isEmpty()
+                ? "once"
+                : stored.replace("@spring ", "").replaceFirst("(?<=\\d[hm])(0m)?0s$", "");
     }
 
     /** A runtime stops counting at a limit. */

@@ -27,6 +27,8 @@ final class WorkflowHistory {
     private static final Map<String, String> RESERVED_EVENTS =
             Map.of("inlay.cancel", "cancellation requested", "inlay.admitted", "admitted by its queue");
 
+    private static final Set<String> QUEUE_ACTIVITIES = Set.of("inlay.enter-queue", "inlay.leave-queue");
+
     /** The name of the timer that follows an attempt in another application, and limits it. */
     private static final String TIMEOUT = "activity timeout";
 
@@ -73,8 +75,12 @@ final class WorkflowHistory {
         }
     }
 
+    /** Without the bookkeeping of a queue, unless the workflow waits for it or has failed in it. */
     List<WorkflowStep> steps() {
-        return steps;
+        return steps.stream()
+                .filter(step -> !QUEUE_ACTIVITIES.contains(step.name)
+                        || (step.last().status != Status.COMPLETED && step.last().status != Status.ABANDONED))
+                .toList();
     }
 
     /** Empty if the start was not traced. */

@@ -52,6 +52,15 @@ class JobModelTests {
     }
 
     @Test
+    void aPeriodHasNoEmptyUnitsAtItsEnd() {
+        Texts texts = new Texts(ZoneId.of("UTC"), TimeSource.system());
+
+        assertThat(List.of("@every 168h0m0s", "@every 1h30m0s", "@every 1m10s", "@every 10s"))
+                .map(texts::schedule)
+                .containsExactly("@every 168h", "@every 1h30m", "@every 1m10s", "@every 10s");
+    }
+
+    @Test
     void checksAreSharedOnlyByOneViewerAndASlowOneDelaysNoPage() {
         VirtualTimeScheduler clock = VirtualTimeScheduler.create();
         TimeSource time = TimeSource.of(clock);

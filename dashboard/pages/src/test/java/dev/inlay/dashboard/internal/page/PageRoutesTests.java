@@ -13,7 +13,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,16 +53,13 @@ class PageRoutesTests {
 
     @Test
     void aLibraryThatDoesNotFitFailsTheRequestWithItsCause() {
-        Templates templates = new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> Set.of());
-        Map<String, String> unlinkable = new HashMap<>() {
-            @Override
-            public Set<Entry<String, String>> entrySet() {
-                throw new NoSuchMethodError("ognl.OgnlContext");
-            }
-        };
+        Templates templates = new Templates(json, new Texts(ZoneOffset.UTC, TimeSource.system()), anyone -> {
+            throw new NoSuchMethodError("ognl.OgnlContext");
+        });
+        Access.Visit visit = new Access.Visit(new ApplicationViewer("ann", true, false), "token");
 
         assertThatThrownBy(() -> new PageRenderer(templates, json)
-                        .html(200, "message", unlinkable, null, "")
+                        .html(200, "message", Map.of(), visit, "")
                         .block(LIMIT))
                 .hasMessageContainingAll("NoSuchMethodError", "the version of OGNL");
     }

@@ -101,7 +101,10 @@ async function submitWithCurrentTokens(form, submitter) {
   if (form.dataset.pending) return;
   form.dataset.pending = 'true';
   follow(false);
-  const { fields = {} } = await fetch(new URL('../api', import.meta.url)).then(response => response.json()).catch(() => ({}));
+  const response = await fetch(new URL('../api', import.meta.url), { redirect: 'manual' }).catch(() => null);
+  // The login has expired. The page leads to a new one, whereas the form would only be refused.
+  if (response?.type === 'opaqueredirect' || response?.status === 401) return location.reload();
+  const { fields = {} } = await response?.json().catch(() => null) ?? {};
   for (const input of form.querySelectorAll('input[type=hidden]')) input.value = fields[input.name] ?? input.value;
   form.dataset.ready = 'true';
   form.requestSubmit(submitter);

@@ -115,7 +115,7 @@ abstract class JobPageCases {
     /** With {@code -Dinlay.rewrite=true} it writes {@code docs/dashboard-embedded.png}. It precedes the tests that mend the failures. */
     @Order(2)
     @Test
-    void thePictureOfTheReadmeShowsProblemsJobsCausesAndAWorkflow() throws IOException {
+    void thePictureOfTheReadmeShowsProblemsJobsRunsAndAWorkflow() throws IOException {
         Collage picture = new Collage(1440, 1290);
 
         browser.show(1440, "light");
@@ -125,7 +125,7 @@ abstract class JobPageCases {
         open("/jobs", "main", "Letters.collect", "succeeded");
         picture.add(browser, "main", new Rectangle(0, 330, 1440, 420));
         browser.show(DashboardTests.NAVIGATION_WIDTH + 720, "light");
-        open("/jobs?view=failed", "#causes", "the mailbox is full");
+        open("/job?name=Letters.collect", "main", "Throughput");
         picture.add(browser, "main", new Rectangle(0, 750, 720, 540));
         open("/workflows?status=FAILED", "tbody", "failed");
         find("tbody a").click();

@@ -34,6 +34,12 @@ final class ObservationReference {
             | `inlay.bindings.dead.letters` | counter | `component` | Events of an input binding that Inlay has sent to its `deadLetterBinding`. |
             | `inlay.cluster.lease` | gauge | | 1 while the replica holds its lease in the cluster, and otherwise 0. It exists from the start if `inlay.cluster.store` is set. |
             | `inlay.cluster.members` | gauge | | The instances of all applications in the member list that the replica has last read. It exists together with the previous gauge. |
+            | `inlay.cluster.warnings` | gauge | | The problems that the replica has with its cluster. |
+            | `inlay.pubsub.backlog` | gauge | | The events that wait in the subscription with the largest backlog, for all replicas together. It is `NaN` if no broker reports a backlog. |
+            | `inlay.workflow.backlog` | gauge | | The workflows that wait in the queue with the largest backlog, for all replicas together. It is `NaN` without queues. |
+
+            The last three exist only with [the dashboard inside the application](../dashboard.md#inside-your-application). A scrape starts their queries, at most
+            every ten seconds, and gets the result of the previous ones. So they are `NaN` at the first scrape.
 
             [The outbox](../outbox.md) adds three gauges.
             """;

@@ -11,16 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** Finds the application that its subcommands manage. */
 @Command
 public abstract class ApplicationCommand {
-
-    /** The help for {@code --url}. */
-    public static final String URL_DESCRIPTION =
-            "Use the application that serves its dashboard at this URL. The login is in INLAY_DASHBOARD_USERNAME and INLAY_DASHBOARD_PASSWORD, or INLAY_DASHBOARD_TOKEN.";
 
     private static final int MAX_PORT = 65_535;
 
@@ -61,12 +58,8 @@ public abstract class ApplicationCommand {
             description = "Use the API on this local port, for a runtime that inlay run has not started.")
     private @Nullable Integer port;
 
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            scope = ScopeType.INHERIT,
-            description = ApplicationCommand.URL_DESCRIPTION)
-    private @Nullable String url;
+    @Mixin
+    private final DashboardOption dashboard = new DashboardOption();
 
     protected ApplicationCommand(Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         this.terminal = terminal;
@@ -90,8 +83,8 @@ public abstract class ApplicationCommand {
 
     /** Runs an action with the application, and returns its exit code. Prints a failure and returns 1. */
     public final int execute(Action action) throws UsageException {
-        if (url != null) {
-            return executeAtUrl(action, url);
+        if (dashboard.isSet()) {
+            return executeAtUrl(action);
         } else if (port != null) {
             return executeOnPort(action, port);
         } else if (kubernetes) {
@@ -117,21 +110,21 @@ public abstract class ApplicationCommand {
                 "Nothing answers on port " + number
                         + " (expected: the HTTP port of a sidecar, or of the starter with inlay.api.enabled=true)",
                 environment);
-        return executeAskingForId(action, api, "localhost:" + number);
+        try {
+            return execute(action, JsonApi.appIdOf(api).orElse("localhost:" + number), api);
+        } catch (FailedRequestException e) {
+            return fail(e);
+        }
     }
 
-    private int executeAtUrl(Action action, String dashboard) throws UsageException {
+    private int executeAtUrl(Action action) throws UsageException {
         if (appId != null || kubernetes || socketFolder != null || port != null) {
             throw new UsageException(
                     "--url chooses the application (expected: no --app-id, -k, -u or --dapr-http-port)");
         }
-        return executeAskingForId(
-                action, ApiConnection.through(new DashboardClient(dashboard, environment)), dashboard);
-    }
-
-    private int executeAskingForId(Action action, ApiConnection api, String fallbackId) {
         try {
-            return execute(action, JsonApi.appIdOf(api).orElse(fallbackId), api);
+            DashboardOption.Application application = dashboard.connect(environment);
+            return execute(action, application.id(), application.api());
         } catch (FailedRequestException e) {
             return fail(e);
         }

@@ -6,7 +6,6 @@ import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,13 +17,6 @@ public record JsonApi(ApiConnection api, String appId, String routes) {
 
     /** A runtime waits 30 seconds for a worker or its store, and a forced purge does so several times. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-    /** The routes of the application that serves its dashboard at a URL. The environment has the login. */
-    public static JsonApi atDashboard(String url, Map<String, String> environment, String routes)
-            throws UsageException, FailedRequestException {
-        ApiConnection api = ApiConnection.through(new DashboardClient(url, environment));
-        return new JsonApi(api, appIdOf(api).orElse(url), routes);
-    }
 
     /** Asks a runtime for its app id. Empty if it does not answer, as when its API rules deny the metadata. */
     static Optional<String> appIdOf(ApiConnection api) throws FailedRequestException {

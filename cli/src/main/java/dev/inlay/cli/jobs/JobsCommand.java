@@ -2,11 +2,10 @@ package dev.inlay.cli.jobs;
 
 import dev.inlay.cli.application.ApplicationCommand;
 import dev.inlay.cli.application.Cells;
-import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.JobRoutes;
 import dev.inlay.cli.application.JsonObject;
 import dev.inlay.cli.application.RefusedException;
 import dev.inlay.cli.application.UsageException;
-import dev.inlay.cli.local.ApiConnection;
 import dev.inlay.cli.local.FailedRequestException;
 import dev.inlay.cli.terminal.Terminal;
 import java.nio.file.Path;
@@ -24,10 +23,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "jobs", description = "Shows and controls the jobs and tasks of an application.")
 public final class JobsCommand extends ApplicationCommand {
 
-    private static final String JOBS = "v1.0-alpha1/jobs";
-    private static final String FAILED = "v1.0-alpha1/failed-triggers";
-    private static final String ROUTES =
-            "jobs (expected: Inlay of this version, and API rules that allow /" + JOBS + " and /" + FAILED + ")";
     private static final String JOB = "A job or task.";
     private static final String ANY = "A job method, job or task.";
     private static final String ID = "An id from inlay jobs failed, or all.";
@@ -52,7 +47,7 @@ public final class JobsCommand extends ApplicationCommand {
     int list(@Mixin JobOutput output) {
         return call(
                 "GET",
-                JOBS,
+                JobRoutes.JOBS,
                 found -> output.print(
                         terminal(),
                         found.objects("jobs").stream()
@@ -68,7 +63,7 @@ public final class JobsCommand extends ApplicationCommand {
     int methods(@Mixin JobOutput output) {
         return call(
                 "GET",
-                JOBS + "/-/methods",
+                JobRoutes.JOBS + "/-/methods",
                 found -> output.print(
                         terminal(),
                         found.objects("methods"),
@@ -130,7 +125,7 @@ public final class JobsCommand extends ApplicationCommand {
     int paused(@Mixin JobOutput output) {
         return call(
                 "GET",
-                JOBS + "/-/paused",
+                JobRoutes.JOBS + "/-/paused",
                 found -> output.print(
                         terminal(),
                         found.list("paused").stream()
@@ -161,7 +156,7 @@ public final class JobsCommand extends ApplicationCommand {
     int failed(
             @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = LIMIT) int limit,
             @Mixin JobOutput output) {
-        return call("GET", FAILED + "?limit=" + limit, found -> {
+        return call("GET", JobRoutes.FAILED + "?limit=" + limit, found -> {
             List<JsonObject> shown = found.objects("triggers");
             output.print(
                     terminal(),
@@ -192,22 +187,20 @@ public final class JobsCommand extends ApplicationCommand {
     }
 
     private int changeFailed(String verb, String id, String effect) {
-        boolean isAll = id.equals("all");
-        return call(verb, isAll ? FAILED : FAILED + "/" + segment("ID", id), result -> {
-            require(
-                    isAll || result.number("triggers") > 0,
-                    "No failed trigger has the id '" + id + "' (expected: an id from inlay jobs failed)");
-            succeed("Failed triggers " + effect + ": " + result.number("triggers"));
-        });
+        try {
+            return call(
+                    verb,
+                    JobRoutes.failed(id),
+                    result -> succeed("Failed triggers " + effect + ": "
+                            + JobRoutes.changedTriggers(result, id, "inlay jobs failed")));
+        } catch (UsageException e) {
+            throw invalid(e);
+        }
     }
 
     private String job(String name, String operation) {
-        return JOBS + "/" + segment("NAME", name) + "/" + operation;
-    }
-
-    private String segment(String label, String text) {
         try {
-            return ApiConnection.encode(JsonApi.segment(label, text));
+            return JobRoutes.job(name) + "/" + operation;
         } catch (UsageException e) {
             throw invalid(e);
         }
@@ -216,8 +209,7 @@ public final class JobsCommand extends ApplicationCommand {
     private int call(String verb, String path, Reader reader) {
         try {
             return execute((connection, id, namespace) -> {
-                JsonApi api = new JsonApi(connection, id, ROUTES);
-                reader.read(api.parse(api.send(verb, path, "")));
+                reader.read(new JobRoutes(connection, id).call(verb, path));
                 return 0;
             });
         } catch (UsageException e) {

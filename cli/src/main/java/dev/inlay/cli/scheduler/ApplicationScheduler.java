@@ -3,8 +3,9 @@ package dev.inlay.cli.scheduler;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import dev.inlay.cli.application.Cells;
-import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.JobRoutes;
 import dev.inlay.cli.application.JsonObject;
+import dev.inlay.cli.application.RefusedException;
 import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.local.ApiConnection;
 import dev.inlay.cli.local.FailedRequestException;
@@ -13,12 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The jobs and failed triggers of one application, through the routes of its dashboard. Those have no list of all reminders. */
-record ApplicationScheduler(JsonApi api, Terminal terminal) implements Scheduler {
-
-    static final String ROUTES = "jobs (expected: Inlay of this version)";
-
-    private static final String JOBS = "v1.0-alpha1/jobs/";
-    private static final String FAILED = "v1.0-alpha1/failed-triggers";
+record ApplicationScheduler(JobRoutes api, Terminal terminal) implements JobAdministration {
 
     /** The most that a runtime lists at a time. */
     private static final int PAGE_SIZE = 100;
@@ -34,18 +30,35 @@ record ApplicationScheduler(JsonApi api, Terminal terminal) implements Scheduler
     }
 
     @Override
-    public List<ScheduledJob> jobs(String action, List<String> arguments) throws SchedulerException {
-        if (action.equals("get")) {
-            return find(arguments).stream().map(this::job).toList();
-        } else if (!List.of("all", "app").containsAll(arguments)) {
+    public List<ScheduledJob> list(String kind) throws SchedulerException {
+        if (!List.of("all", "app").contains(kind)) {
             throw onlyJobs("--filter app");
         }
         return all().stream().map(this::job).toList();
     }
 
     @Override
+    public List<ScheduledJob> get(List<String> names) throws SchedulerException {
+        return find(names).stream().map(this::job).toList();
+    }
+
+    @Override
+    public void delete(List<String> names) throws SchedulerException {
+        // All are found before the first is deleted.
+        deleteEach(find(names));
+    }
+
+    @Override
+    public long deleteAll(String group) throws SchedulerException {
+        if (!List.of("app", "app/" + api.appId()).contains(group)) {
+            throw onlyJobs("app or app/" + api.appId());
+        }
+        return deleteEach(all());
+    }
+
+    @Override
     public List<FailedTrigger> failedTriggers() throws SchedulerException {
-        JsonObject found = call("GET", FAILED + "?limit=" + MAX_FAILED);
+        JsonObject found = ask(() -> api.call("GET", JobRoutes.FAILED + "?limit=" + MAX_FAILED));
         List<JsonObject> triggers = found.objects("triggers");
         if (found.number("total") > triggers.size()) {
             terminal.warning("Showing the newest " + triggers.size() + " of " + found.number("total"));
@@ -54,19 +67,13 @@ record ApplicationScheduler(JsonApi api, Terminal terminal) implements Scheduler
     }
 
     @Override
-    public long change(String action, List<String> arguments) throws SchedulerException {
-        return switch (action) {
-            case "retry-failed" -> changeFailed("POST", arguments);
-            case "discard-failed" -> changeFailed("DELETE", arguments);
-            // All are found before the first is deleted.
-            case "delete" -> delete(find(arguments));
-            default -> {
-                if (!List.of("app", "app/" + api.appId()).containsAll(arguments)) {
-                    throw onlyJobs("app or app/" + api.appId());
-                }
-                yield delete(all());
-            }
-        };
+    public long retryFailed(List<String> ids) throws SchedulerException {
+        return changeFailed("POST", ids);
+    }
+
+    @Override
+    public long discardFailed(List<String> ids) throws SchedulerException {
+        return changeFailed("DELETE", ids);
     }
 
     private List<JsonObject> all() throws SchedulerException {
@@ -101,27 +108,25 @@ record ApplicationScheduler(JsonApi api, Terminal terminal) implements Scheduler
     }
 
     private JsonObject search(String query) throws SchedulerException {
-        return call("GET", JOBS + "-/search?kind=named&" + query);
+        return ask(() -> api.call("GET", JobRoutes.JOBS + "/-/search?kind=named&" + query));
     }
 
-    private long delete(List<JsonObject> jobs) throws SchedulerException {
+    private long deleteEach(List<JsonObject> jobs) throws SchedulerException {
         for (JsonObject job : jobs) {
-            call("DELETE", JOBS + segment("NAME", job.text("name")));
+            ask(() -> api.call("DELETE", JobRoutes.job(job.text("name"))));
         }
         return jobs.size();
     }
 
     private long changeFailed(String verb, List<String> ids) throws SchedulerException {
-        if (ids.contains("all")) {
-            return call(verb, FAILED).number("triggers");
-        }
         long changed = 0;
-        for (String id : ids) {
-            if (call(verb, FAILED + "/" + segment("ID", id)).number("triggers") == 0) {
-                throw new SchedulerException("No failed trigger has the id '" + Cells.printable(id)
-                        + "' (expected: an id from inlay scheduler failed). Changed before it: " + changed);
+        for (String id : ids.contains(JobRoutes.ALL) ? List.of(JobRoutes.ALL) : ids) {
+            JsonObject result = ask(() -> api.call(verb, JobRoutes.failed(id)));
+            try {
+                changed += JobRoutes.changedTriggers(result, id, "inlay scheduler failed");
+            } catch (RefusedException e) {
+                throw new SchedulerException(e.getMessage() + ". Changed before it: " + changed);
             }
-            changed++;
         }
         return changed;
     }
@@ -163,17 +168,15 @@ record ApplicationScheduler(JsonApi api, Terminal terminal) implements Scheduler
                 + ", and of its reminders only the failed triggers (expected: " + expected + ")");
     }
 
-    private static String segment(String label, String text) throws SchedulerException {
-        try {
-            return ApiConnection.encode(JsonApi.segment(label, text));
-        } catch (UsageException e) {
-            throw new SchedulerException(Cells.printable(String.valueOf(e.getMessage())));
-        }
+    private interface Call {
+        JsonObject send() throws UsageException, FailedRequestException;
     }
 
-    private JsonObject call(String verb, String path) throws SchedulerException {
+    private static JsonObject ask(Call call) throws SchedulerException {
         try {
-            return api.parse(api.send(verb, path, ""));
+            return call.send();
+        } catch (UsageException e) {
+            throw new SchedulerException(Cells.printable(String.valueOf(e.getMessage())));
         } catch (FailedRequestException e) {
             throw new SchedulerException(e.messageWithHint());
         }

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** One request to the scheduler's {@code JobAdministration}, which describes the protocol. */
-final class SchedulerClient implements Scheduler {
+/** One request to a scheduler that is a program. The control plane's class {@code JobAdministration} describes the protocol. */
+final class SchedulerClient implements JobAdministration {
 
     private static final String PROTOCOL = "inlay-jobs/1";
 
@@ -35,7 +35,16 @@ final class SchedulerClient implements Scheduler {
     }
 
     @Override
-    public List<ScheduledJob> jobs(String action, List<String> arguments) throws IOException {
+    public List<ScheduledJob> list(String kind) throws IOException {
+        return jobs("list", List.of(kind));
+    }
+
+    @Override
+    public List<ScheduledJob> get(List<String> names) throws IOException {
+        return jobs("get", names);
+    }
+
+    private List<ScheduledJob> jobs(String action, List<String> arguments) throws IOException {
         send(action, arguments);
         return readList(
                 "job",
@@ -73,7 +82,26 @@ final class SchedulerClient implements Scheduler {
     }
 
     @Override
-    public long change(String action, List<String> arguments) throws IOException {
+    public void delete(List<String> names) throws IOException {
+        change("delete", names);
+    }
+
+    @Override
+    public long deleteAll(String group) throws IOException {
+        return change("delete-all", List.of(group));
+    }
+
+    @Override
+    public long retryFailed(List<String> ids) throws IOException {
+        return change("retry-failed", ids);
+    }
+
+    @Override
+    public long discardFailed(List<String> ids) throws IOException {
+        return change("discard-failed", ids);
+    }
+
+    private long change(String action, List<String> arguments) throws IOException {
         send(action, arguments);
         return readCount();
     }

@@ -1,7 +1,7 @@
 package dev.inlay.cli.scheduler;
 
-import dev.inlay.cli.application.ApplicationCommand;
-import dev.inlay.cli.application.JsonApi;
+import dev.inlay.cli.application.DashboardOption;
+import dev.inlay.cli.application.JobRoutes;
 import dev.inlay.cli.application.UsageException;
 import dev.inlay.cli.kubernetes.SchedulerTunnel;
 import dev.inlay.cli.local.FailedRequestException;
@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,7 +51,7 @@ public final class SchedulerCommand {
     }
 
     @FunctionalInterface
-    private interface Request<S extends Scheduler> {
+    private interface Request<S extends JobAdministration> {
         void send(S client) throws IOException;
     }
 
@@ -91,12 +90,8 @@ public final class SchedulerCommand {
             description = "The namespace of the control plane. Default: dapr-system. Only with -k.")
     private String schedulerNamespace = "dapr-system";
 
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            scope = ScopeType.INHERIT,
-            description = ApplicationCommand.URL_DESCRIPTION)
-    private @Nullable String url;
+    @Mixin
+    private final DashboardOption dashboard = new DashboardOption();
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before any method is called
@@ -120,7 +115,7 @@ public final class SchedulerCommand {
         return execute(client -> print(
                 client,
                 output.format,
-                client.jobs("list", List.of(kind.name())).stream()
+                client.list(kind.name()).stream()
                         .sorted(Comparator.comparing(
                                         ScheduledJob::begin, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
                                 .thenComparing(ScheduledJob::name))
@@ -132,7 +127,7 @@ public final class SchedulerCommand {
             aliases = {"g", "ge"},
             description = "Shows jobs or reminders by their names.")
     int get(@Mixin Output output, @Parameters(paramLabel = "NAME", arity = "1..*") List<String> names) {
-        return execute(client -> print(client, output.format, client.jobs("get", names)));
+        return execute(client -> print(client, output.format, client.get(names)));
     }
 
     @Command(
@@ -141,7 +136,7 @@ public final class SchedulerCommand {
             description = "Deletes jobs or reminders by their names.")
     int delete(@Parameters(paramLabel = "NAME", arity = "1..*") List<String> names) {
         return execute(client -> {
-            client.change("delete", names);
+            client.delete(names);
             names.forEach(name -> terminal.info("Deleted " + name + " in " + client.scope('\'') + "."));
         });
     }
@@ -153,8 +148,8 @@ public final class SchedulerCommand {
     int deleteAll(
             @Parameters(paramLabel = "GROUP", description = "all, app, app/APP_ID, actor/TYPE or actor/TYPE/ID.")
                     String group) {
-        return execute(client -> terminal.info(
-                "Deleted " + client.change("delete-all", List.of(group)) + " jobs in " + client.scope('\'') + "."));
+        return execute(
+                client -> terminal.info("Deleted " + client.deleteAll(group) + " jobs in " + client.scope('\'') + "."));
     }
 
     @Command(name = "failed", description = "Lists the triggers of a namespace whose attempts are used up.")
@@ -177,13 +172,13 @@ public final class SchedulerCommand {
     @Command(name = "retry", description = "Delivers failed triggers again.")
     int retry(@Parameters(paramLabel = "ID", arity = "1..*", description = FAILED_IDS) List<String> ids) {
         return execute(client -> terminal.info(
-                "Retrying " + client.change("retry-failed", ids) + " failed triggers in " + client.scope('\'') + "."));
+                "Retrying " + client.retryFailed(ids) + " failed triggers in " + client.scope('\'') + "."));
     }
 
     @Command(name = "discard", description = "Deletes failed triggers.")
     int discard(@Parameters(paramLabel = "ID", arity = "1..*", description = FAILED_IDS) List<String> ids) {
-        return execute(client -> terminal.info("Discarded " + client.change("discard-failed", ids)
-                + " failed triggers in " + client.scope('\'') + "."));
+        return execute(client -> terminal.info(
+                "Discarded " + client.discardFailed(ids) + " failed triggers in " + client.scope('\'') + "."));
     }
 
     @Command(
@@ -229,7 +224,7 @@ public final class SchedulerCommand {
         };
     }
 
-    private void print(Scheduler client, Format format, List<ScheduledJob> jobs) {
+    private void print(JobAdministration client, Format format, List<ScheduledJob> jobs) {
         OutputFormat output = outputFormat(format);
         if (jobs.isEmpty() && output.isForHumans()) {
             terminal.out().println("No jobs found in " + client.scope('"'));
@@ -247,15 +242,15 @@ public final class SchedulerCommand {
         }
     }
 
-    private int execute(Request<Scheduler> request) {
-        if (url == null) {
+    private int execute(Request<JobAdministration> request) {
+        if (!dashboard.isSet()) {
             return executeAtScheduler(false, request::send);
         } else if (kubernetes || !namespace.equals("default")) {
             throw new ParameterException(spec.commandLine(), "--url chooses the application (expected: no -k or -n)");
         }
         try {
-            request.send(new ApplicationScheduler(
-                    JsonApi.atDashboard(url, environment, ApplicationScheduler.ROUTES), terminal));
+            DashboardOption.Application application = dashboard.connect(environment);
+            request.send(new ApplicationScheduler(new JobRoutes(application.api(), application.id()), terminal));
             return 0;
         } catch (UsageException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
@@ -269,7 +264,7 @@ public final class SchedulerCommand {
 
     /** @param isCreating whether the request adds jobs */
     private int executeAtScheduler(boolean isCreating, Request<SchedulerClient> request) {
-        if (url != null) {
+        if (dashboard.isSet()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "An application's jobs are in its database, and cannot be exported or imported (expected: no --url)");

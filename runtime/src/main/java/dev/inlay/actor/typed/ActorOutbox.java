@@ -5,6 +5,7 @@ import dev.inlay.actor.ActorTrigger;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.Schedule;
+import dev.inlay.actor.internal.ReservedKeys;
 import dev.inlay.error.ActorError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
@@ -38,7 +39,7 @@ import reactor.core.publisher.Sinks;
 final class ActorOutbox {
 
     /** The key in the state of the actor. */
-    static final String KEY = "inlay-outbox";
+    static final String KEY = ReservedKeys.OUTBOX;
 
     /** Each save writes the whole key. */
     static final int MAX_BYTES = 1024 * 1024;

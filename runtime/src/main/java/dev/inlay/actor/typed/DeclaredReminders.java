@@ -5,6 +5,7 @@ import dev.inlay.actor.ActorTrigger.Kind;
 import dev.inlay.actor.RawActorClient;
 import dev.inlay.actor.RawActorClient.StateChange;
 import dev.inlay.actor.Schedule;
+import dev.inlay.actor.internal.ReservedKeys;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.TypeRef;
 import dev.inlay.internal.format.NewerFormatException;
@@ -25,7 +26,7 @@ import reactor.core.publisher.Mono;
 final class DeclaredReminders {
 
     /** The key in the state of the actor. */
-    static final String KEY = "inlay-reminders";
+    static final String KEY = ReservedKeys.REMINDERS;
 
     /** Documents of version 1 do not name it. A reminder with the name {@code version} has a list, not a number. */
     private static final int VERSION = 1;

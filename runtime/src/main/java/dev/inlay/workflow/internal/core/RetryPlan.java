@@ -29,7 +29,8 @@ public final class RetryPlan {
     private static final String CANCEL_CHILD = "inlay.cancel-child";
 
     /** The activities of the executor that have no effect on the application's data. */
-    private static final Set<String> HOUSEKEEPING = Set.of("inlay.enter-queue", "inlay.leave-queue", CANCEL_CHILD);
+    private static final Set<String> HOUSEKEEPING =
+            Set.of(ReservedSteps.ENTER_QUEUE, ReservedSteps.LEAVE_QUEUE, CANCEL_CHILD);
 
     /** The raised events that were meant for the failed run alone. */
     private static final Set<String> OF_ONE_RUN = Set.of(Events.CANCEL, "inlay.admitted");

@@ -14,6 +14,7 @@ import dev.inlay.workflow.ActivityFailure;
 import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.TaskCancellation;
 import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.ReservedSteps;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ActivityCall implements OpenCall.Work {
 
     /** The name of the timer that limits an attempt in another application. In this one, the worker does. */
-    private static final String TIMEOUT = "activity timeout";
+    private static final String TIMEOUT = ReservedSteps.ACTIVITY_TIMEOUT;
 
     /** For a compensation after its regular attempts, and for attempts that make the history grow. */
     private static final Backoff OF_STALLED = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1), 2);

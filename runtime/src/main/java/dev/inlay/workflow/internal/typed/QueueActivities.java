@@ -5,6 +5,7 @@ import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.core.QueueRoute;
+import dev.inlay.workflow.internal.core.ReservedSteps;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -16,12 +17,12 @@ interface QueueActivities {
     ActivityMethod LEAVE = ActivityMethod.named(QueueActivities.class, "leave");
 
     /** Returns whether the workflow is admitted at once. The tasks of 89d4ba38 have no priority. */
-    @Activity(value = WorkflowClass.RESERVED_PREFIX + "enter-queue", attempts = Activity.UNLIMITED)
+    @Activity(value = ReservedSteps.ENTER_QUEUE, attempts = Activity.UNLIMITED)
     Mono<Boolean> enter(
             String queueId, String ticketId, int concurrency, long intervalMicros, @Nullable Integer priority);
 
     /** Both limits are 0 if the settings have none any more. */
-    @Activity(WorkflowClass.RESERVED_PREFIX + "leave-queue")
+    @Activity(ReservedSteps.LEAVE_QUEUE)
     Mono<Void> leave(String queueId, String ticketId, int concurrency, long intervalMicros);
 
     static ActivityBean bean(LazyWorkflows block) {

@@ -1,6 +1,7 @@
 package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.inlay.actor.internal.ReservedKeys;
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.RuntimeMetadata;
@@ -10,7 +11,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Flux;
@@ -25,9 +25,6 @@ final class ActorPage {
 
     /** Separates type, id and key in state stores. */
     private static final String SEPARATOR = "||";
-
-    /** Where the runtime notes who has activated an actor, its declared reminders, and the events that it is about to publish. */
-    private static final Set<String> RUNTIME_KEYS = Set.of("inlay.activation", "inlay-reminders", "inlay-outbox");
 
     private final Fleet fleet;
     private final RuntimeReader runtimes;
@@ -156,7 +153,7 @@ final class ActorPage {
     private Mono<List<Value>> values(Host host, String id) {
         return keys(host, id + SEPARATOR)
                 .flatMapIterable(keys -> keys)
-                .filter(key -> !RUNTIME_KEYS.contains(key))
+                .filter(key -> !ReservedKeys.ALL.contains(key))
                 .take(MAX_VALUES)
                 .flatMapSequential(
                         key -> runtimes.get(

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.dashboard.internal.page.WorkflowStep.Kind;
 import dev.inlay.dashboard.internal.page.WorkflowStep.Part;
 import dev.inlay.dashboard.internal.page.WorkflowStep.Status;
+import dev.inlay.workflow.internal.Queues;
+import dev.inlay.workflow.internal.core.Events;
+import dev.inlay.workflow.internal.core.ReservedSteps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,12 +28,9 @@ final class WorkflowHistory {
 
     /** The raised events that are no signals of the application. */
     private static final Map<String, String> RESERVED_EVENTS =
-            Map.of("inlay.cancel", "cancellation requested", "inlay.admitted", "admitted by its queue");
+            Map.of(Events.CANCEL, "cancellation requested", Queues.ADMITTED, "admitted by its queue");
 
-    private static final Set<String> QUEUE_ACTIVITIES = Set.of("inlay.enter-queue", "inlay.leave-queue");
-
-    /** The name of the timer that follows an attempt in another application, and limits it. */
-    private static final String TIMEOUT = "activity timeout";
+    private static final Set<String> QUEUE_ACTIVITIES = Set.of(ReservedSteps.ENTER_QUEUE, ReservedSteps.LEAVE_QUEUE);
 
     private static final Pattern TRACE_PARENT = Pattern.compile("\\w\\w-([0-9a-f]{32})-.*");
 
@@ -214,7 +214,7 @@ final class WorkflowHistory {
     private void addTimer(JsonNode content, JsonNode event, Instant time) {
         int id = event.path("eventId").asInt();
         Task previous = tasks.get(id - 1);
-        if (previous != null && content.path("name").asText().equals(TIMEOUT)) {
+        if (previous != null && content.path("name").asText().equals(ReservedSteps.ACTIVITY_TIMEOUT)) {
             timeouts.put(id, previous.part());
             return;
         }

@@ -49,8 +49,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
                 failedTriggers(jobs),
                 jobs.methods("").flatMapIterable(all -> all).mapNotNull(this::ofMethod),
                 stuckTurns(instances)));
-        // A search would create the engine and its index in an application without workflows.
-        if (instances.stream().anyMatch(ApplicationApi::hasWorker)) {
+        if (reads().hasWorker()) {
             // In this order, a runtime that would ignore indexOnly fails at the queues, and scans nothing.
             checks.add(
                     Flux.concat(queues(), workflows("STALLED", Instant.MIN), workflows("FAILED", now.minus(RECENT))));
@@ -59,13 +58,17 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
             checks.add(subscriptions());
         }
         if (api.api().isSingleApplication()) {
-            checks.add(0, api.get(viewer, app, "/status").flatMapMany(status -> Flux.fromIterable(ofCluster(status))
+            checks.add(0, reads().status().flatMapMany(status -> Flux.fromIterable(ofCluster(status))
                     .concatWith(Flux.fromIterable(ofOutbox(status.path("outbox"))))));
         }
         return Flux.fromIterable(checks)
                 .concatMap(check -> check.map(found -> new Result(List.of(found), List.of()))
                         .onErrorResume(error -> Mono.just(ofError(error))))
                 .reduce(Result.NONE, Result::plus);
+    }
+
+    private WorkReads reads() {
+        return new WorkReads(api, viewer, app);
     }
 
     private Result ofError(Throwable error) {
@@ -144,9 +147,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
     }
 
     private Flux<Problem> queues() {
-        return new QueuePage(api)
-                .queues(viewer, app)
-                .flatMapIterable(all -> all)
+        return reads().queues()
                 .filter(queue -> Objects.requireNonNullElse(queue.waiting(), 0L) >= LARGE_BACKLOG)
                 .map(queue -> new Problem(
                         app + " has a backlog of workflows",
@@ -155,31 +156,25 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
     }
 
     private Flux<Problem> subscriptions() {
-        return api.get(viewer, app, TopicPage.SUBSCRIPTIONS)
-                .flatMapIterable(answer -> answer.path("subscriptions"))
-                .concatMapIterable(subscription -> {
-                    String topic = subscription.path("topic").asText();
-                    long dead = subscription.path("deadLetters").asLong();
-                    long waiting = subscription.path("waiting").asLong();
-                    List<Problem> problems = new ArrayList<>();
-                    if (dead > 0) {
-                        problems.add(new Problem(
-                                app + " has " + texts.count(dead, "dead letter"),
-                                "The topic is " + topic,
-                                TopicPage.PATH));
-                    }
-                    if (waiting >= LARGE_BACKLOG) {
-                        problems.add(new Problem(
-                                app + " has a backlog of events",
-                                waiting + " wait in the topic " + topic,
-                                TopicPage.PATH));
-                    }
-                    return problems;
-                });
+        return reads().subscriptions().concatMapIterable(subscription -> {
+            String topic = subscription.path("topic").asText();
+            long dead = subscription.path("deadLetters").asLong();
+            long waiting = subscription.path("waiting").asLong();
+            List<Problem> problems = new ArrayList<>();
+            if (dead > 0) {
+                problems.add(new Problem(
+                        app + " has " + texts.count(dead, "dead letter"), "The topic is " + topic, TopicPage.PATH));
+            }
+            if (waiting >= LARGE_BACKLOG) {
+                problems.add(new Problem(
+                        app + " has a backlog of events", waiting + " wait in the topic " + topic, TopicPage.PATH));
+            }
+            return problems;
+        });
     }
 
     private List<Problem> ofCluster(JsonNode status) {
-        List<String> reasons = new ArrayList<>(api.listOf(status.path("warnings"), String.class));
+        List<String> reasons = new ArrayList<>(reads().warningsOf(status));
         if (reasons.isEmpty() && !status.at("/members/hasLease").asBoolean(true)) {
             reasons.add("The instance has no lease in the cluster.");
         }

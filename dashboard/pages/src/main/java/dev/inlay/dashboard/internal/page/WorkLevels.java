@@ -2,11 +2,9 @@ package dev.inlay.dashboard.internal.page;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.dashboard.internal.instance.Fleet;
-import dev.inlay.dashboard.internal.instance.InstanceState;
 import dev.inlay.dashboard.internal.instance.RuntimeApi;
 import dev.inlay.dashboard.internal.viewer.ApplicationViewer;
 import dev.inlay.dashboard.internal.viewer.Viewer;
-import java.util.List;
 import reactor.core.publisher.Mono;
 
 /** As numbers, those findings of {@link WorkChecks} for which the starter has no meter. Thread-safe. */
@@ -14,19 +12,16 @@ public final class WorkLevels {
 
     private static final Viewer VIEWER = new ApplicationViewer("the metrics", false, true);
 
-    private final ApplicationApi api;
-    private final String app;
+    private final WorkReads reads;
 
     /** @param fleet of the one application; the caller refreshes it */
     public WorkLevels(Fleet fleet, RuntimeApi api, String app) {
-        this.api = new ApplicationApi(fleet, api, new ObjectMapper());
-        this.app = app;
+        this.reads = new WorkReads(new ApplicationApi(fleet, api, new ObjectMapper()), VIEWER, app);
     }
 
     /** The events that wait in the subscription with the largest backlog. Empty if no broker tells. */
     public Mono<Long> waitingEvents() {
-        return api.get(VIEWER, app, TopicPage.SUBSCRIPTIONS)
-                .flatMapIterable(answer -> answer.path("subscriptions"))
+        return reads.subscriptions()
                 .filter(subscription -> subscription.has("waiting"))
                 .map(subscription -> subscription.path("waiting").asLong())
                 .reduce(Math::max);
@@ -34,20 +29,11 @@ public final class WorkLevels {
 
     /** The workflows that wait in the queue with the largest backlog. Empty without queues. */
     public Mono<Long> waitingWorkflows() {
-        List<InstanceState> instances = api.instances(VIEWER, app);
-        // The request would create the engine in an application without workflows.
-        return instances.stream().noneMatch(ApplicationApi::hasWorker)
-                ? Mono.empty()
-                : new QueuePage(api)
-                        .queues(VIEWER, app)
-                        .flatMapIterable(queues -> queues)
-                        .mapNotNull(QueuePage.Queue::waiting)
-                        .reduce(Math::max);
+        return reads.queues().mapNotNull(QueuePage.Queue::waiting).reduce(Math::max);
     }
 
     /** The problems that this instance has with its cluster. */
     public Mono<Long> clusterWarnings() {
-        return api.get(VIEWER, app, "/status")
-                .map(status -> (long) status.path("warnings").size());
+        return reads.status().map(status -> (long) reads.warningsOf(status).size());
     }
 }

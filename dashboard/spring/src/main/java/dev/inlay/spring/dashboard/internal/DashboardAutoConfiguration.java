@@ -1,6 +1,7 @@
 package dev.inlay.spring.dashboard.internal;
 
 import dev.inlay.InlayRuntime;
+import dev.inlay.spring.internal.dashboard.DashboardApi;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
 import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
@@ -32,7 +33,13 @@ public class DashboardAutoConfiguration {
     @Bean
     EmbeddedDashboard inlayDashboard(
             InlayRuntime runtime, ObjectProvider<OutboxLifecycle> outboxes, DashboardProperties properties) {
-        return new EmbeddedDashboard(runtime, outboxes.getIfUnique(), properties, TimeSource.system());
+        OutboxLifecycle outbox = outboxes.getIfUnique();
+        TimeSource time = TimeSource.system();
+        return new EmbeddedDashboard(
+                runtime.app().appId(),
+                () -> new InProcessTransport(new DashboardApi(runtime, outbox, true, time), time),
+                properties,
+                time);
     }
 
     @Bean

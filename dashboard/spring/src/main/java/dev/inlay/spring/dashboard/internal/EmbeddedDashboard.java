@@ -1,6 +1,5 @@
 package dev.inlay.spring.dashboard.internal;
 
-import dev.inlay.InlayRuntime;
 import dev.inlay.dashboard.internal.instance.Fleet;
 import dev.inlay.dashboard.internal.instance.Instance;
 import dev.inlay.dashboard.internal.instance.PayloadMask;
@@ -12,14 +11,13 @@ import dev.inlay.dashboard.internal.page.PageResponse;
 import dev.inlay.dashboard.internal.page.PageRoutes;
 import dev.inlay.dashboard.internal.page.WorkLevels;
 import dev.inlay.dashboard.internal.viewer.Access;
-import dev.inlay.spring.internal.dashboard.DashboardApi;
 import dev.inlay.spring.internal.dashboard.DashboardProperties;
-import dev.inlay.spring.lifecycle.OutboxLifecycle;
 import dev.inlay.time.TimeSource;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -40,11 +38,12 @@ final class EmbeddedDashboard {
     private final SingletonSupplier<Source> source;
     private final SingletonSupplier<PageRoutes> routes;
 
-    private record Source(Fleet fleet, RuntimeApi api, Mono<Void> refresh) {}
+    private record Source(Fleet fleet, RuntimeApi api, Mono<Void> refresh, WorkLevels levels) {}
 
+    /** @param runtime is called once, for the first visitor or scrape */
     EmbeddedDashboard(
-            InlayRuntime runtime, @Nullable OutboxLifecycle outboxes, DashboardProperties properties, TimeSource time) {
-        this.appId = runtime.app().appId();
+            String appId, Supplier<RuntimeTransport> runtime, DashboardProperties properties, TimeSource time) {
+        this.appId = appId;
         this.path = properties.path().replaceFirst("/$", "");
         if (!PATH.matcher(path).matches()) {
             throw new InvalidConfigurationPropertyValueException(
@@ -58,10 +57,14 @@ final class EmbeddedDashboard {
         }
         Instance self = new Instance("", appId, "self", time.now(), "127.0.0.1", 0, 0, 0, null);
         this.source = SingletonSupplier.of(() -> {
-            RuntimeTransport transport = new InProcessTransport(new DashboardApi(runtime, outboxes, true, time), time);
+            RuntimeTransport transport = runtime.get();
             RuntimeApi api = new RuntimeApi(properties.hidePayloads() ? new PayloadMask(transport) : transport);
             Fleet fleet = new Fleet(() -> List.of(self), api, time);
-            return new Source(fleet, api, fleet.refresh().cache(MAX_STATE_AGE, time.scheduler()));
+            return new Source(
+                    fleet,
+                    api,
+                    fleet.refresh().cache(MAX_STATE_AGE, time.scheduler()),
+                    new WorkLevels(fleet, api, appId));
         });
         this.routes = SingletonSupplier.of(() ->
                 Dashboard.embedded(source.obtain().fleet(), source.obtain().api(), time));
@@ -100,8 +103,7 @@ final class EmbeddedDashboard {
     Mono<WorkLevels> levels() {
         return Mono.fromSupplier(source::obtain)
                 .subscribeOn(Schedulers.boundedElastic())
-                .flatMap(
-                        created -> created.refresh().thenReturn(new WorkLevels(created.fleet(), created.api(), appId)));
+                .flatMap(created -> created.refresh().thenReturn(created.levels()));
     }
 
     /** Asks the runtime for its state only after a visitor has been admitted. */

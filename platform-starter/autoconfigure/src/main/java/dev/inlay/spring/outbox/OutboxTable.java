@@ -40,6 +40,9 @@ final class OutboxTable {
 
     private static final String COLUMNS = "id, topic, message_key, content_type, metadata, data";
 
+    private static final String SELECT_UNDELIVERED =
+            "SELECT id, pubsub, topic, message_key, created_at, rejected, COALESCE(error, '') AS reason";
+
     private static final int MAX_ERROR_LENGTH = 1000;
 
     private static final List<String> DEFINITION =
@@ -389,22 +392,24 @@ final class OutboxTable {
     }
 
     /** The oldest rejected events and dead letters of a component. */
-    Flux<UndeliveredMessages.Message> undelivered(String pubsub, String idPrefix) {
+    Flux<UndeliveredMessages.Message> undelivered(String pubsub) {
         return database.product()
                 .flatMapMany(product -> Flux.just(1, 2)
                         .concatMap(rejected -> database.query(
-                                "SELECT id, topic, message_key, created_at, COALESCE(error, '') AS reason"
-                                        + from(rejected) + " ORDER BY id " + limit(product),
+                                SELECT_UNDELIVERED + from(rejected) + " ORDER BY id " + limit(product),
                                 Map.of("app", app, "pubsub", pubsub, "passed", 0L),
-                                row -> new UndeliveredMessages.Message(
-                                        idPrefix + row.number("id"),
-                                        pubsub,
-                                        row.text("topic"),
-                                        row.text("message_key"),
-                                        Instant.ofEpochMilli(row.number("created_at")),
-                                        row.text("reason"),
-                                        rejected == 2))))
+                                RejectedRows::message)))
                 .concatMapIterable(rows -> rows);
+    }
+
+    /** Empty unless the row is a rejected event or a dead letter. */
+    Mono<UndeliveredMessages.Message> findUndelivered(long id) {
+        return database.query(
+                        SELECT_UNDELIVERED + " FROM " + name + " WHERE id = :id AND app = :app AND rejected <> 0",
+                        Map.of("id", id, "app", app),
+                        RejectedRows::message)
+                .flatMapIterable(rows -> rows)
+                .next();
     }
 
     Mono<Long> redeliverDeadLetter(long id) {

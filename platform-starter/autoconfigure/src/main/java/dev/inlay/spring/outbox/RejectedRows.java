@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.spring.internal.report.UndeliveredMessages;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
@@ -8,20 +9,39 @@ import java.util.regex.Pattern;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The rejected rows of all databases. An id has the place of the database in the list, and the id of the row. */
+/**
+ * The rejected rows of all databases. An id has the id of the row and a hash of what never changes in it. So it means the same row to every
+ * instance, in whichever order that has the databases.
+ */
 record RejectedRows(List<OutboxRelay> relays) implements UndeliveredMessages {
 
-    private static final Pattern ID = Pattern.compile("(\\d{1,9})-(\\d{1,18})");
+    private static final Pattern ID = Pattern.compile("(\\d{1,18})-[0-9a-f]{1,8}");
+
+    static Message message(SqlDatabase.Row row) {
+        String destination = row.text("pubsub");
+        String topic = row.text("topic");
+        String key = row.text("message_key");
+        long created = row.number("created_at");
+        // Java specifies these hash codes, so all instances agree on them.
+        int hash = List.of(destination, topic, key, created).hashCode();
+        return new Message(
+                row.number("id") + "-" + Integer.toHexString(hash),
+                destination,
+                topic,
+                key,
+                Instant.ofEpochMilli(created),
+                row.text("reason"),
+                row.number("rejected") == 2);
+    }
 
     @Override
     public Flux<Message> list() {
         // The counts name the destinations, without which the query could not use the index.
-        return Flux.range(0, relays.size())
-                .concatMap(place -> Flux.fromIterable(relays.get(place).groups())
-                        .filter(OutboxTable.Group::isRejected)
-                        .map(OutboxTable.Group::pubsub)
-                        .distinct()
-                        .concatMap(destination -> relays.get(place).table().undelivered(destination, place + "-")));
+        return Flux.fromIterable(relays).concatMap(relay -> Flux.fromIterable(relay.groups())
+                .filter(OutboxTable.Group::isRejected)
+                .map(OutboxTable.Group::pubsub)
+                .distinct()
+                .concatMap(relay.table()::undelivered));
     }
 
     @Override
@@ -36,10 +56,20 @@ record RejectedRows(List<OutboxRelay> relays) implements UndeliveredMessages {
 
     private Mono<Boolean> change(String id, BiFunction<OutboxTable, Long, Mono<Long>> statement) {
         Matcher parts = ID.matcher(id);
-        if (!parts.matches() || Integer.parseInt(parts.group(1)) >= relays.size()) {
+        if (!parts.matches()) {
             return Mono.just(false);
         }
-        OutboxTable table = relays.get(Integer.parseInt(parts.group(1))).table();
-        return statement.apply(table, Long.parseLong(parts.group(2))).map(rows -> rows > 0);
+        long row = Long.parseLong(parts.group(1));
+        return Flux.fromIterable(relays)
+                .filter(relay -> !relay.isTableMissing())
+                .map(OutboxRelay::table)
+                // A database that is down does not hide a row of another one.
+                .concatMapDelayError(table -> table.findUndelivered(row)
+                        .filter(message -> message.id().equals(id))
+                        .map(message -> table))
+                .next()
+                .flatMap(table -> statement.apply(table, row))
+                .map(rows -> rows > 0)
+                .defaultIfEmpty(false);
     }
 }

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -278,14 +279,21 @@ class WorkflowTransactionTests {
                 String.class);
         assertThat(rows).hasSize(2);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(askDashboard("GET", "/outbox"))
-                .contains("\"0-" + rows.get(0), "\"0-" + rows.get(1), "the workflow '" + id + "' does not exist")
+                .contains('"' + rows.get(0) + "-", '"' + rows.get(1) + "-", "the workflow '" + id + "' does not exist")
                 .doesNotContain("early."));
+        String listed = askDashboard("GET", "/outbox");
+        List<String> ids = rows.stream()
+                .flatMap(row -> Pattern.compile("\"id\":\"(" + row + "-\\w+)")
+                        .matcher(listed)
+                        .results())
+                .map(found -> found.group(1))
+                .toList();
 
-        assertThat(askDashboard("DELETE", "/outbox/0-" + rows.get(0))).isEqualTo("{\"found\":true}");
-        assertThat(askDashboard("POST", "/outbox/0-" + rows.get(1))).isEqualTo("{\"found\":true}");
+        assertThat(askDashboard("DELETE", "/outbox/" + ids.get(0))).isEqualTo("{\"found\":true}");
+        assertThat(askDashboard("POST", "/outbox/" + ids.get(1))).isEqualTo("{\"found\":true}");
 
         assertThat(bank.result(id)).isEqualTo(">abearly.");
-        assertThat(List.of("0-" + rows.get(0), "0-" + rows.get(1), "9-1", "none"))
+        assertThat(List.of(ids.get(0), ids.get(1), "9-1", "none"))
                 .allSatisfy(gone ->
                         assertThat(askDashboard("POST", "/outbox/" + gone)).isEqualTo("{\"found\":false}"));
         awaitEmptyOutbox();

@@ -31,6 +31,9 @@ record ComponentUse(
     private static final String UNKNOWN_PROBLEM =
             "The application has not loaded it. Its log says why, unless the manifest is newer than the application.";
 
+    /** The starter adds such a component for its own bookkeeping. An application cannot call it. */
+    private static final String CLUSTER_TYPE = "cluster.";
+
     boolean isComponent() {
         return manifest == null || manifest.kind() == ResourceKind.COMPONENT;
     }
@@ -67,6 +70,9 @@ record ComponentUse(
         if (metadata != null) {
             for (RuntimeMetadata.Component loaded : metadata.components()) {
                 unexplained.remove(loaded.name());
+                if (loaded.type().startsWith(CLUSTER_TYPE) && !declared.containsKey(loaded.name())) {
+                    continue;
+                }
                 uses.add(new ComponentUse(
                         app,
                         loaded.name(),

@@ -197,14 +197,16 @@ class EmbeddedDashboardTests {
         assertThat(admin.get(FAILED).body()).contains(REASON);
         assertThat(log).doesNotContain("asked on the dashboard");
 
-        assertThat(admin.with("Sec-Fetch-Site", "same-origin")
-                        .post("/jobs?namespace=", form)
-                        .uri())
-                .asString()
-                .startsWith(root + "/jobs?");
+        HttpResponse<String> retried =
+                admin.with("Sec-Fetch-Site", "same-origin").post("/jobs?namespace=", form);
+        assertThat(retried.uri()).asString().startsWith(root + "/jobs?");
+        assertThat(retried.body()).contains("Retried 1 failure.");
+        assertThat(admin.get(FAILED).body()).doesNotContain("Retried");
+        assertThat(admin.get("/job?name=send&retried=2").body()).contains("Retried 2 failures.");
         awaitSuccessfulRetry(admin);
         assertThat(log)
-                .contains("admin asked on the dashboard to retry a job of shop", "The dashboard is at " + root)
+                .containsPattern("admin asked on the dashboard to retry the job '[^']*send[^']*' of shop")
+                .contains("The dashboard is at " + root)
                 .doesNotContain("inlay.dashboard.enabled is not known");
     }
 

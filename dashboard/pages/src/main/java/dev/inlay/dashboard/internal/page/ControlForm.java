@@ -2,7 +2,6 @@ package dev.inlay.dashboard.internal.page;
 
 import dev.inlay.dashboard.internal.instance.AppControl;
 import java.io.IOException;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -22,7 +21,7 @@ final class ControlForm {
         return Mono.fromCallable(() -> request(form))
                 .onErrorResume(
                         IOException.class,
-                        error -> Mono.just(Map.of("title", "Not done", "text", String.valueOf(error.getMessage()))))
+                        error -> Mono.just(new Message("Not done", String.valueOf(error.getMessage()))))
                 .subscribeOn(Schedulers.boundedElastic());
     }
 

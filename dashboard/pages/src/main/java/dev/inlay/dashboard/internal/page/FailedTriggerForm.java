@@ -1,7 +1,6 @@
 package dev.inlay.dashboard.internal.page;
 
 import io.netty.handler.codec.http.HttpMethod;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -40,6 +39,6 @@ record FailedTriggerForm(ApplicationApi api) {
     }
 
     private static Object unchanged(String why) {
-        return Map.of("title", "The failed triggers remain", "text", why);
+        return new Message("The failed triggers remain", why);
     }
 }

@@ -10,14 +10,6 @@ import reactor.core.publisher.Mono;
  */
 record Form(String path, String page, Action action) {
 
-    /** The model of the template {@code message}, with a link back to where the form was. */
-    record Failure(String title, String text, String back) {
-
-        static Failure unchanged(String why, String back) {
-            return new Failure("Nothing has changed", why, back);
-        }
-    }
-
     /** Changes something. */
     interface Action {
 

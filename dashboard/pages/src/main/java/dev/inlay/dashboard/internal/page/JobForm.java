@@ -26,12 +26,18 @@ record JobForm(ApplicationApi api) {
             return Mono.just(message(0, "The form has no action (expected: one of " + ACTIONS + ").", back));
         }
         AtomicInteger changed = new AtomicInteger();
-        return items(jobs, action, form)
-                .concatMap(item -> checkEffect(jobs, action, item).then(change(jobs, action, item)))
+        // Read before the first change, which removes its trigger from the list.
+        Mono<FailedTriggers> failed = action.equals("retry") || action.equals("discard")
+                ? jobs.failed(JobApi.MAX_LISTED).cache()
+                : Mono.empty();
+        return items(failed, form)
+                .concatMap(item -> checkEffect(jobs, action, item)
+                        .then(subject(failed, item))
+                        .flatMap(subject -> change(jobs, action, item, subject)))
                 .doOnNext(isChanged -> changed.addAndGet(isChanged ? 1 : 0))
                 .count()
                 .map(selected -> selected > 0 && selected == changed.get()
-                        ? back
+                        ? (action.equals("retry") ? back + "&retried=" + selected : back)
                         : message(
                                 changed.get(),
                                 selected == 0
@@ -42,11 +48,9 @@ record JobForm(ApplicationApi api) {
                 .onErrorResume(error -> Mono.just(message(changed.get(), String.valueOf(error.getMessage()), back)));
     }
 
-    private static Flux<String> items(JobApi jobs, String action, Parameters form) {
-        if (form.isSet("cause") && (action.equals("retry") || action.equals("discard"))) {
-            return jobs.failed(JobApi.MAX_LISTED)
-                    .flatMapIterable(failed -> JobListPage.matching(failed, form))
-
+    private static Flux<String> items(Mono<FailedTriggers> failed, Parameters form) {
+        if (form.isSet("cause") && List.of("retry", "discard").contains(form.text("action"))) {
+            return failed.flatMapIterable(all -> JobListPage.matching(all, form))
                     // Not those that have failed since the page was shown.
                     .filter(trigger -> !trigger.failed().isAfter(Instant.parse(form.text("until"))))
                     .map(FailedTriggers.Trigger::id);
@@ -56,6 +60,19 @@ record JobForm(ApplicationApi api) {
                 .sort()
                 .map(form::raw)
                 .distinct();
+    }
+
+    /** For the log, which would otherwise have only the id of a failed trigger. */
+    private static Mono<String> subject(Mono<FailedTriggers> failed, String item) {
+        return failed.flatMapIterable(FailedTriggers::latest)
+                .filter(trigger -> trigger.id().equals(item))
+                .next()
+                .map(trigger -> trigger.actor().isEmpty()
+                        ? "the job '" + trigger.name() + "'"
+                        : "the reminder '" + trigger.name() + "' of " + trigger.actor())
+                .map(subject -> subject.replaceAll("\\p{Cntrl}", " "))
+                .onErrorComplete()
+                .defaultIfEmpty("a job");
     }
 
     /** Refuses a change that would succeed without the effect that its button promises. */
@@ -77,7 +94,7 @@ record JobForm(ApplicationApi api) {
     }
 
     /** Returns false if the item is gone. */
-    private Mono<Boolean> change(JobApi jobs, String action, String item) {
+    private Mono<Boolean> change(JobApi jobs, String action, String item, String subject) {
         String path =
                 switch (action) {
                     case "retry", "discard" -> FailedTriggers.PATH + "/" + Links.segment(item);
@@ -89,9 +106,10 @@ record JobForm(ApplicationApi api) {
         return api.send(jobs.viewer(), jobs.app(), method, path, null)
                 // The path is encoded, so a name cannot forge a line of the log.
                 .doOnNext(answer -> LOG.info(
-                        "{} asked on the dashboard to {} a job of {}: {} {}",
+                        "{} asked on the dashboard to {} {} of {}: {} {}",
                         jobs.viewer().name(),
                         action,
+                        subject,
                         jobs.app(),
                         method,
                         path))
@@ -100,8 +118,6 @@ record JobForm(ApplicationApi api) {
     }
 
     private static Object message(int changed, String text, String back) {
-        return changed == 0
-                ? Form.Failure.unchanged(text, back)
-                : new Form.Failure("Only " + changed + " changed", text, back);
+        return changed == 0 ? Message.unchanged(text, back) : new Message("Only " + changed + " changed", text, back);
     }
 }

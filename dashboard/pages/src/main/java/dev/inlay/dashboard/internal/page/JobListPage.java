@@ -18,7 +18,10 @@ record JobListPage(ApplicationApi api) {
     private static final List<String> VIEWS = List.of("methods", "recurring", "waiting", "running", "failed");
     private static final int MAX_CAUSES = 20;
 
-    /** @param problem why the list cannot be read; empty if it can */
+    /**
+     * @param problem why the list cannot be read; empty if it can
+     * @param retried the failed triggers that the viewer has just retried
+     */
     record Model(
             List<String> apps,
             String app,
@@ -28,7 +31,8 @@ record JobListPage(ApplicationApi api) {
             String cause,
             boolean isFirstPage,
             Content list,
-            String problem) {}
+            String problem,
+            long retried) {}
 
     /** @param unlisted how many older failed triggers the runtime does not list */
     record Content(List<?> items, String next, List<Cause> causes, long unlisted) {
@@ -55,7 +59,8 @@ record JobListPage(ApplicationApi api) {
                 parameters.raw("cause"),
                 !parameters.isSet("page"),
                 content,
-                problem);
+                problem,
+                parameters.number("retried"));
         return content(jobs, view, parameters)
                 .map(content -> model.apply(content, ""))
                 .onErrorResume(

@@ -16,6 +16,7 @@ record JobPage(ApplicationApi api, TimeSource time) {
     /**
      * @param method null unless a method has the name
      * @param job null unless a job with the name is stored
+     * @param retried the failed triggers that the viewer has just retried
      */
     record Model(
             String app,
@@ -26,7 +27,8 @@ record JobPage(ApplicationApi api, TimeSource time) {
             boolean onlyFailed,
             @Nullable RunChart chart,
             ListPart<JobApi.Run> runs,
-            boolean isLive) {}
+            boolean isLive,
+            long retried) {}
 
     static String link(String app, String name) {
         return Links.to(PATH, "app", app, "name", name);
@@ -61,7 +63,8 @@ record JobPage(ApplicationApi api, TimeSource time) {
                                     onlyFailed,
                                     RunChart.of(runs, time.now()),
                                     ListPart.of(runs, parameters),
-                                    isLive));
+                                    isLive,
+                                    parameters.number("retried")));
                 });
     }
 }

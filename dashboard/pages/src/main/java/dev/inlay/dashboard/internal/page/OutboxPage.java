@@ -17,10 +17,10 @@ record OutboxPage(ApplicationApi api) {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPage.class);
 
     /** @param problem why the outbox cannot store or publish; empty if it can */
-    record Model(String app, long waiting, long lagMillis, long rejected, String problem, List<Message> messages) {}
+    record Model(String app, long waiting, long lagMillis, long rejected, String problem, List<Undelivered> messages) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Message(
+    record Undelivered(
             String id,
             String destination,
             String topic,
@@ -46,7 +46,7 @@ record OutboxPage(ApplicationApi api) {
                             outbox.path("lagSeconds").asLong() * 1000,
                             outbox.path("rejected").asLong(),
                             outbox.path("problem").asText(),
-                            api.listOf(list.path("messages"), Message.class));
+                            api.listOf(list.path("messages"), Undelivered.class));
                 });
     }
 
@@ -58,12 +58,7 @@ record OutboxPage(ApplicationApi api) {
         }
         HttpMethod method = action.equals("retry") ? HttpMethod.POST : HttpMethod.DELETE;
         String id = Links.segment(form.text("id"));
-        return api.get(form.viewer(), form.raw("app"), PATH)
-                // With several databases, the same id can mean another row to the instance that has received the form.
-                .filter(list -> api.listOf(list.path("messages"), Message.class).stream()
-                        .anyMatch(message -> message.id().equals(form.text("id"))
-                                && message.created().toString().equals(form.text("created"))))
-                .flatMap(list -> api.send(form.viewer(), form.raw("app"), method, PATH + "/" + id, null))
+        return api.send(form.viewer(), form.raw("app"), method, PATH + "/" + id, null)
                 .filter(answer -> answer.path("found").asBoolean())
                 .<Object>map(answer -> {
                     LOG.info(
@@ -78,6 +73,6 @@ record OutboxPage(ApplicationApi api) {
     }
 
     private static Object unchanged(String why) {
-        return Form.Failure.unchanged(why, PATH);
+        return Message.unchanged(why, PATH);
     }
 }

@@ -12,18 +12,6 @@ record PageRenderer(Templates templates, ObjectMapper json) {
 
     private static final String HTML = "text/html; charset=utf-8";
 
-    /** The model of the template {@code message}, which is shown instead of a page. */
-    record Message(String title, String text, Access.@Nullable LoginForm login) {
-
-        Message(String title, String text) {
-            this(title, text, null);
-        }
-
-        static Message notFound(Page.NotFoundException missing) {
-            return new Message("Not found", String.valueOf(missing.getMessage()));
-        }
-    }
-
     /** A search through all traces takes too long for the threads that serve connections. */
     Mono<?> model(Page page, Parameters parameters) {
         return Mono.defer(() -> page.content().model(parameters)).subscribeOn(Schedulers.boundedElastic());

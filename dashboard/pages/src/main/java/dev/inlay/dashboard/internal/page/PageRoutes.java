@@ -1,6 +1,5 @@
 package dev.inlay.dashboard.internal.page;
 
-import dev.inlay.dashboard.internal.page.PageRenderer.Message;
 import dev.inlay.dashboard.internal.viewer.Access;
 import dev.inlay.dashboard.internal.viewer.Secrets;
 import dev.inlay.error.ErrorMessages;
@@ -44,9 +43,6 @@ public final class PageRoutes {
     private final @Nullable CommandRelay commands;
     private final TimeSource time;
 
-    /** Inside an application, the dashboard can have any path, and must not hold connections. */
-    private final boolean isEmbedded;
-
     /** @param commands null unless the dashboard is inside an application */
     PageRoutes(
             List<Page> pages,
@@ -59,7 +55,11 @@ public final class PageRoutes {
         this.renderer = renderer;
         this.commands = commands;
         this.time = time;
-        this.isEmbedded = commands != null;
+    }
+
+    /** Inside an application, the dashboard can have any path, and must not hold connections. */
+    private boolean isEmbedded() {
+        return commands != null;
     }
 
     /** Loads Thymeleaf and its expressions, which takes half a second. Blocks. */
@@ -101,7 +101,7 @@ public final class PageRoutes {
         Exchange(PageRequest request, Access access) {
             this.request = request;
             this.access = access;
-            this.root = isEmbedded ? Links.relativeRoot(request.path()) : "";
+            this.root = isEmbedded() ? Links.relativeRoot(request.path()) : "";
         }
 
         Mono<PageResponse> route() {
@@ -185,8 +185,7 @@ public final class PageRoutes {
         }
 
         Mono<PageResponse> refuse(Access.RefusedException refused) {
-            Message message = new Message(refused.title(), String.valueOf(refused.getMessage()), refused.form());
-            return html(refused.status(), "message", message, null);
+            return html(refused.status(), "message", Message.refused(refused), null);
         }
 
         private Mono<PageResponse> show(Page page, Access.Visit visit) {
@@ -198,7 +197,7 @@ public final class PageRoutes {
                 Function<Access.Visit, Mono<String>> content =
                         current -> renderer.content(page, parameters.values(), current, root);
                 // A stream checks for each update what the viewer may see now.
-                return isEmbedded
+                return isEmbedded()
                         ? PageUpdates.poll(content.apply(visit))
                         : Mono.just(PageUpdates.stream(visit().flatMap(content), time));
             }

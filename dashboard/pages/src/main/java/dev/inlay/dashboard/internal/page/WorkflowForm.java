@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.SocketTimeoutException;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -32,14 +31,11 @@ record WorkflowForm(WorkflowApi workflows, ObjectMapper json) {
                             app);
                     return WorkflowPage.link(app, nextId);
                 })
-                .onErrorResume(error -> Mono.just(Map.of(
-                        "title",
+                .onErrorResume(error -> Mono.just(new Message(
                         error instanceof SocketTimeoutException
                                 ? "The workflow may still change"
                                 : "The request has failed",
-                        "text",
                         String.valueOf(error.getMessage()),
-                        "back",
                         WorkflowPage.link(app, id))));
     }
 

@@ -115,6 +115,7 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
         boolean canRerun = summary.hasEnded() && parent == null;
         WorkflowStep cause =
                 canRerun && failure != null && summary.status().equals("FAILED") ? history.causeOf(failure) : null;
+        List<WorkflowStep> steps = history.steps();
         Detail detail = new Detail(
                 summary,
                 status.path("startTime").asText(),
@@ -130,9 +131,9 @@ record WorkflowPage(WorkflowApi workflows, TraceStore traces, TimeSource time) {
                 canRerun,
                 status.path("retryFrom").asText(),
                 cause == null ? "" : cause.name,
-                steps(request, history.steps(), timeline));
+                steps(request, steps, timeline));
         long payloads = status.path("input").asText().length()
-                + history.steps().stream()
+                + steps.stream()
                         .mapToLong(step -> step.input.length() + step.result.length())
                         .sum();
         boolean isSmall = stored.path("events").size() + stored.path("inbox").size() <= MAX_LIVE_EVENTS

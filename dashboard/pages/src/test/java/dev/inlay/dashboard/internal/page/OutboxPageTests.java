@@ -62,13 +62,8 @@ class OutboxPageTests implements RuntimeTransport {
     }
 
     private PageResponse submit(String action, String id) {
-        return submit(action, id, "2026-01-01T00:00:00Z");
-    }
-
-    private PageResponse submit(String action, String id, String created) {
         Mono<Map<String, String>> form = access.visit(headers, "")
-                .map(visit -> Map.of(
-                        "token", visit.formToken(), "app", "shop", "action", action, "id", id, "created", created));
+                .map(visit -> Map.of("token", visit.formToken(), "app", "shop", "action", action, "id", id));
         return routes.answer(new PageRequest(HttpMethod.POST, "/outbox", headers, form), access)
                 .block(LIMIT);
     }
@@ -80,9 +75,7 @@ class OutboxPageTests implements RuntimeTransport {
                 .body();
 
         assertThat(page)
-                .contains(
-                        "./workflow?app=shop&amp;id=%3Ci%3Eorder",
-                        "&lt;i&gt;ended", "value=\"2026-01-01T00:00:00Z\"", "&lt;i&gt;orders", "1 min 30 s")
+                .contains("./workflow?app=shop&amp;id=%3Ci%3Eorder", "&lt;i&gt;ended", "&lt;i&gt;orders", "1 min 30 s")
                 .containsOnlyOnce("Deliver again")
                 .containsOnlyOnce("retried every minute")
                 .doesNotContain("<i>");
@@ -93,10 +86,5 @@ class OutboxPageTests implements RuntimeTransport {
         assertThat(List.of(submit("retry", "0-1"), submit("discard", "0-2")))
                 .allSatisfy(done -> assertThat(done.headers().get("Location")).isEqualTo("./outbox"));
         assertThat(submit("retry", "0-3").body()).contains("delivered or removed in the meantime");
-    }
-
-    @Test
-    void anotherMessageWithTheSameIdIsLeftAlone() {
-        assertThat(submit("discard", "0-2", "2026-01-01T00:00:01Z").body()).contains("Nothing has changed");
     }
 }

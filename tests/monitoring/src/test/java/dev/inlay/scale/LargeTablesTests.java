@@ -41,7 +41,7 @@ class LargeTablesTests {
     private static final String TOKEN = "0123456789abcdef";
     private static final int MILLION = 1_000_000;
 
-    /** For one statement. Each table has more than 10,000 blocks, and each index more than 3,000, except for that of the queues of jobs. */
+    /** For one statement. */
     private static final int MAX_BLOCKS = 1_000;
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -177,7 +177,7 @@ class LargeTablesTests {
         "/jobs?view=waiting&text=remind-04, remind-0400000",
         "/jobs?view=waiting&text=send, send:",
         "/jobs?view=waiting&text=none, No waiting job",
-        "/jobs?view=running, No",
+        "/jobs?view=running, No running job was found.",
         "/jobs?view=failed, No failed job",
         "/job?name=send, paused",
         "/job?name=remind-0400000, scheduled",

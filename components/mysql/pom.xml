@@ -9,7 +9,7 @@
   </parent>
   <artifactId>inlay-component-mysql</artifactId>
   <name>Inlay :: components :: mysql</name>
-  <description>State in MySQL and MariaDB</description>
+  <description>State, locks, publish/subscribe and clusters in MySQL and MariaDB</description>
 
   <dependencies>
     <dependency>

@@ -369,7 +369,7 @@ final class StoreClient implements RawStateClient {
     private Mono<StateStore> join(StateStore store, ComponentContext component) {
         if (!(store instanceof JoinableStore joinable)) {
             return Mono.error(new IllegalStateException("a store of type " + component.type()
-                    + " cannot take part in the caller's database transaction (cure: use state.postgresql, or set"
+                    + " cannot take part in the caller's database transaction (cure: use state.postgresql or state.mysql, or set"
                     + " inlay.state.transactional=false)"));
         }
         return Flux.fromIterable(transactions)

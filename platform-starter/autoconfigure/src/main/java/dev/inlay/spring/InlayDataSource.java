@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
- * Marks the {@code DataSource} bean whose database Inlay's PostgreSQL components use, if the application has several. Inlay opens
+ * Marks the {@code DataSource} bean whose database Inlay's PostgreSQL or MySQL components use, if the application has several. Inlay opens
  * connections with the settings of that bean, and keeps none of its pool. Existing data is not copied to that database.
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.FIELD, ElementType.PARAMETER})

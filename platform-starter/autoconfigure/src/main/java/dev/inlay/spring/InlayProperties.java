@@ -396,7 +396,7 @@ public record InlayProperties(
      * @param metadata Settings that all stores have, such as outboxPublishTopic, for the default store. They do not apply if
      *     a component with its name is configured.
      * @param transactional Whether calls of the StateClient bean and of repositories to the default store take part in the caller's
-     *     JDBC, JPA or R2DBC transaction. The store must be a state.postgresql in the database of that transaction.
+     *     JDBC, JPA or R2DBC transaction. The store must be a state.postgresql or state.mysql in the database of that transaction.
      * @param prefixNewTables Whether a state store in PostgreSQL creates the tables inlay_state and inlay_metadata, instead of state
      *     and dapr_metadata. Tables that exist are used under either name. Defaults to false, but to true with inlay.defaults=2.
      */
@@ -558,7 +558,7 @@ public record InlayProperties(
     /**
      * Settings of the cluster that several instances form through their database.
      *
-     * @param store Database through which instances form a cluster: the application's postgresql or redis. It also becomes the
+     * @param store Database through which instances form a cluster: the application's postgresql, mysql (also for MariaDB) or redis. It also becomes the
      *     default for state, events and locks. No cluster by default.
      * @param lease Time after which an instance that has become silent loses its actors to the others. At least 1s.
      * @param sslBundle Name of the SSL bundle with which instances authenticate each other and encrypt their calls. By default, they
@@ -619,7 +619,9 @@ public record InlayProperties(
             /** That of {@code spring.datasource} or {@code spring.r2dbc}. */
             POSTGRESQL,
             /** That of {@code spring.data.redis}. */
-            REDIS
+            REDIS,
+            /** The MySQL or MariaDB of {@code spring.datasource}. */
+            MYSQL
         }
     }
 

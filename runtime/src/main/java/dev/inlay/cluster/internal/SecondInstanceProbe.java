@@ -129,7 +129,7 @@ final class SecondInstanceProbe {
             String text =
                     "Another instance of '" + appId + "' uses the state store '" + store + "' for actors and jobs, and"
                             + " the two are not coordinated: jobs run twice, reminders are missed, and calls of actors fail"
-                            + " (cure: set inlay.cluster.store to postgresql or redis; for a sidecar, set --placement-host-address"
+                            + " (cure: set inlay.cluster.store to postgresql, mysql or redis; for a sidecar, set --placement-host-address"
                             + " and --scheduler-host-address to a control plane; or run one instance at a time)";
             LOG.warn("{}", text);
             warning = text;

@@ -2,11 +2,8 @@ package dev.inlay.internal.sql;
 
 import org.jspecify.annotations.Nullable;
 
-/** The database of the application that embeds the runtime, for components whose metadata names no server. Thread-safe. */
-public interface ApplicationDatabase {
-
-    /** Null if there are only {@linkplain #connectionString properties}. */
-    @Nullable ConnectionSource source();
+/** The application's PostgreSQL, which its properties can name, too. Thread-safe. */
+public interface ApplicationDatabase extends ApplicationConnections {
 
     /** The current properties as a connection string of libpq; null if they name no PostgreSQL. */
     @Nullable String connectionString();

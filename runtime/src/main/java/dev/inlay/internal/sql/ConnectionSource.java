@@ -48,9 +48,16 @@ public interface ConnectionSource {
                                     .toList());
         }
 
-        /** The same with the effect of {@link Connection#setSchema}, unless the schema is null. */
+        /** The same with the effect of {@link Connection#setCatalog}, which only MySQL has, unless the catalog is null. */
+        public Login inCatalog(@Nullable String catalog) {
+            return catalog == null || catalog.isEmpty() || !SqlProduct.MYSQL.hasUrl(url)
+                    ? this
+                    : then("use `" + catalog.replace("`", "``") + '`');
+        }
+
+        /** The same with the effect of {@link Connection#setSchema}, which MySQL lacks, unless the schema is null. */
         public Login inSchema(@Nullable String schema) {
-            return schema == null || schema.isEmpty()
+            return schema == null || schema.isEmpty() || SqlProduct.MYSQL.hasUrl(url)
                     ? this
                     : then("set search_path to \"" + schema.replace("\"", "\"\"") + '"');
         }

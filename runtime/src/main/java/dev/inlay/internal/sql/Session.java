@@ -3,6 +3,7 @@ package dev.inlay.internal.sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -34,6 +35,9 @@ public final class Session implements AutoCloseable {
     private final Map<String, Markers> numbered = new HashMap<>();
     private SessionSetup setup = SessionSetup.NONE;
     private boolean batchesInserts = true;
+    private TransactionControl transactions = TransactionControl.OF_DRIVER;
+    private boolean isInTransaction;
+    private long maxPacket = Long.MAX_VALUE;
     private Origin origin = new Origin("", "");
     private @Nullable String process;
     private @Nullable Runnable beforeClose;
@@ -137,6 +141,7 @@ public final class Session implements AutoCloseable {
         }
         return runPrepared(sql, true, (statement, markers) -> {
             for (@Nullable Object[] each : parameters) {
+                checkSize(sql, each);
                 markers.bind(statement, each);
                 statement.addBatch();
             }
@@ -228,28 +233,60 @@ public final class Session implements AutoCloseable {
 
     /** Commits all statements of the work, or none. Within a transaction, the work becomes a part of that. */
     public <T> @Nullable T transaction(Work<T> work) throws SQLException {
-        if (!connection.getAutoCommit()) {
+        if (isInTransaction || !connection.getAutoCommit()) {
             return work.run(this);
         }
-        connection.setAutoCommit(false);
+        transactions.begin(this);
+        isInTransaction = true;
         try {
             T result = work.run(this);
-            connection.commit();
-            connection.setAutoCommit(true);
+            transactions.commit(this);
             return result;
         } catch (SQLException | RuntimeException | Error e) {
             rollBack();
             throw e;
+        } finally {
+            isInTransaction = false;
         }
     }
 
     /** Leaves no transaction open: if that is not certain, the connection is closed. */
     private void rollBack() {
         try {
-            connection.rollback();
-            connection.setAutoCommit(true);
+            transactions.rollBack(this);
         } catch (SQLException e) {
             close();
+        }
+    }
+
+    public void controlTransactions(TransactionControl control) {
+        this.transactions = control;
+    }
+
+    /** The size of the largest statement in bytes. */
+    public long maxPacket() {
+        return maxPacket;
+    }
+
+    /** For MySQL, which answers a larger statement by closing the connection. Statements with too many bytes then fail unsent. */
+    public void limitPacket(long bytes) {
+        this.maxPacket = bytes;
+    }
+
+    private void checkSize(String sql, @Nullable Object[] parameters) throws SQLException {
+        if (maxPacket == Long.MAX_VALUE) {
+            return;
+        }
+        long size = sql.length();
+        for (Object parameter : parameters) {
+            // A driver may send each byte as two digits.
+            size += parameter instanceof byte[] bytes ? 2L * bytes.length : Database.sizeOf(parameter);
+        }
+        if (size > maxPacket) {
+            throw new SQLDataException(
+                    "the data need a statement of " + size + " bytes (expected: at most " + maxPacket
+                            + ", or a higher max_allowed_packet)",
+                    "22001");
         }
     }
 
@@ -260,6 +297,7 @@ public final class Session implements AutoCloseable {
                 return execution.run(statement);
             }
         }
+        checkSize(sql, parameters);
         return runPrepared(sql, parameters.length > 0, (statement, markers) -> {
             markers.bind(statement, parameters);
             return execution.run(statement);

@@ -24,7 +24,7 @@ public interface JobChanges {
     /** @param client that of the runtime, or one from {@link #client}. The result changes named jobs as it does */
     JobClient withTasks(JobClient client, TaskSink.Source transactions);
 
-    /** No transaction reaches it unless the scheduler is that of a cluster on PostgreSQL. */
+    /** No transaction reaches it unless the scheduler is that of a cluster on PostgreSQL or MySQL. */
     TaskTable taskTable();
 
     /** Whether the application has a method that only background tasks can call. */

@@ -1,6 +1,7 @@
 package dev.inlay.job.internal;
 
 import dev.inlay.internal.sql.Sql;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.scheduler.Job;
 import java.util.List;
 import reactor.core.publisher.Mono;
@@ -13,8 +14,8 @@ public interface TaskTable {
 
         Sql statements();
 
-        /** Identifies the physical connection without a round trip. Empty unless it leads to PostgreSQL. */
-        Mono<Object> postgresConnection();
+        /** Identifies the physical connection without a round trip. Empty unless it leads to such a database. */
+        Mono<Object> connectionTo(SqlProduct product);
 
         /** Waits for work outside of the transaction, and continues where the transaction can be used. */
         <T> Mono<T> await(Mono<T> work);

@@ -1,4 +1,4 @@
-/** What lock stores share. */
+/** Locks in the table of a database server. Not API. */
 @NullMarked
 package dev.inlay.lock.internal;
 

@@ -1,6 +1,7 @@
 package dev.inlay.state.internal;
 
 import dev.inlay.internal.sql.Sql;
+import dev.inlay.internal.sql.Work;
 import reactor.core.publisher.Mono;
 
 /**
@@ -13,6 +14,11 @@ public interface SqlTransaction extends Sql {
 
     /** The name of the database product, as {@code PostgreSQL}. */
     Mono<String> product();
+
+    /** Runs blocking work on the transaction's connection. Empty unless the transaction is one of JDBC. */
+    default <T> Mono<T> withSession(Work<T> work) {
+        return Mono.empty();
+    }
 
     /** Waits for work outside of the transaction, and continues where the transaction can be used. */
     <T> Mono<T> await(Mono<T> work);

@@ -11,6 +11,7 @@ import dev.inlay.component.postgres.PostgresClusterStoreFactory;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Sql;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.sql.VacuumSettings;
 import dev.inlay.internal.sql.Work;
 import dev.inlay.job.internal.TaskTable;
@@ -173,7 +174,7 @@ class PostgresQueueTests {
 
     private record Caller(Sql statements) implements TaskTable.Caller {
         @Override
-        public Mono<Object> postgresConnection() {
+        public Mono<Object> connectionTo(SqlProduct product) {
             return Mono.just(this);
         }
 

@@ -1,68 +1,68 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.component.Fault;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.error.ErrorMessages;
-import dev.inlay.internal.file.TextFiles;
 import dev.inlay.internal.sql.Connector;
+import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.time.Durations;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.Properties;
-import org.mariadb.jdbc.Driver;
+import org.jspecify.annotations.Nullable;
 
-/** Opens connections, whose sessions are the same whatever the server's defaults are. Blocks. */
-final class MySqlConnector implements Connector {
+/**
+ * Opens connections, whose sessions are the same whatever the server's defaults are. Blocks.
+ *
+ * @param schema a checked name; null for the database of the login
+ * @param timeout that of a call, for messages
+ * @param idleTransactionTimeout zero for none
+ */
+record MySqlConnector(Login login, @Nullable String schema, Duration timeout, Duration idleTransactionTimeout)
+        implements Connector {
 
-    private static final String AUTHENTICATION = "mysql_native_password,caching_sha2_password,client_ed25519,parsec";
-    private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
+    /**
+     * Without strict mode the server would cut keys and change their characters. The mode for backslashes stays, because MySQL's driver
+     * has read it at the login and escapes values by it. UTC has no hour that occurs twice.
+     */
+    private static final String SESSION = """
+            SET sql_mode = IF(FIND_IN_SET('NO_BACKSLASH_ESCAPES', @@sql_mode),
+                'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_BACKSLASH_ESCAPES', 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION'),
+              time_zone = '+00:00', autocommit = 1, completion_type = 'NO_CHAIN', sql_safe_updates = 0,
+              sql_select_limit = 18446744073709551615""";
 
-    /** Without strict mode the server would cut keys and change their characters. UTC has no hour that occurs twice. */
-    private static final String SESSION =
-            "SET sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', time_zone = '+00:00', autocommit = 1";
-
-    private final ConnectionSettings settings;
-    private final String schema;
-    private final Duration timeout;
-
-    /** @param timeout that of a call, for messages */
-    MySqlConnector(ConnectionSettings settings, String schema, Duration timeout) {
-        this.settings = settings;
-        this.schema = schema;
-        this.timeout = timeout;
-    }
+    private record Variables(long maxPacket, long waitTimeout, boolean isMariaDb, boolean hasDatabase) {}
 
     @Override
     public String address() {
-        return settings.dsn() + "/" + schema;
+        return login.address();
     }
 
     /** Fails if the server is read-only. Creates the schema if there is none. */
     @Override
     public Session open() throws SQLException {
-        Session session = new Session(connect());
+        Session session = login.open();
         try {
-            // Otherwise a statement would go on waiting for a lock after its caller has given up.
-            session.execute(
-                    "SET innodb_lock_wait_timeout = " + (settings.readTimeout().toSeconds() + 1));
-            for (String variable : settings.variables()) {
-                session.execute("SET " + variable);
-            }
             session.execute(SESSION);
             // Repeatable read locks the gaps between keys, so that writers of new keys deadlock.
             session.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
-            long maxPacket = session.query("SELECT @@max_allowed_packet", row -> row.require(0, Long.class))
+            Variables variables = session.query(
+                            "SELECT @@max_allowed_packet, @@wait_timeout, @@version LIKE '%MariaDB%', DATABASE() IS NOT NULL",
+                            row -> new Variables(
+                                    row.require(0, Long.class),
+                                    row.require(1, Long.class),
+                                    row.require(2, Boolean.class),
+                                    row.require(3, Boolean.class)))
                     .get(0);
-            session.markAs(new PacketLimit(Math.min(settings.maxPacket(), maxPacket)));
-            checkWritable(session);
-            useSchema(session);
+            session.limitPacket(Math.min(session.maxPacket(), variables.maxPacket()));
+            MySqlProbes.checkWritable(session);
+            Transactions.install(session, variables.isMariaDb(), idleTransactionTimeout, variables.waitTimeout());
+            if (schema != null) {
+                useSchema(session, schema);
+            } else if (!variables.hasDatabase()) {
+                throw new InvalidComponentException(
+                        "the URL of the application's DataSource names no database (expected: jdbc:mysql://<host>/<database>, or the metadata field 'schemaName')");
+            }
             return session;
         } catch (SQLException | RuntimeException e) {
             session.close();
@@ -70,17 +70,7 @@ final class MySqlConnector implements Connector {
         }
     }
 
-    /** Fails as a write would on a read-only server. Amazon Aurora marks its replicas by the second variable. */
-    static void checkWritable(Session session) throws SQLException {
-        List<String> flags = session.query(
-                "SELECT CONCAT(@@global.read_only, ' ', @@global.innodb_read_only)",
-                row -> row.require(0, String.class));
-        if (!flags.get(0).matches("(0|OFF) (0|OFF)")) {
-            throw MySqlException.readOnly();
-        }
-    }
-
-    private void useSchema(Session session) throws SQLException {
+    private static void useSchema(Session session, String schema) throws SQLException {
         if (session.query("SELECT 1 FROM information_schema.schemata WHERE schema_name = ?", row -> true, schema)
                 .isEmpty()) {
             session.execute("CREATE DATABASE IF NOT EXISTS `" + schema + "`");
@@ -101,70 +91,5 @@ final class MySqlConnector implements Connector {
                         "no response within " + Durations.format(timeout) + " (timeoutInSeconds)", "08006")
                 : error;
         return new MySqlException(address(), cause, isBeforeWork);
-    }
-
-    private Connection connect() throws SQLException {
-        try {
-            return connect(settings.tls());
-        } catch (SQLException e) {
-            // The driver has neither a mode nor a code for this.
-            if (settings.isTlsOptional() && String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
-                return connect(ConnectionSettings.Tls.OFF);
-            }
-            throw e;
-        }
-    }
-
-    /** Not through {@code DriverManager}, which does not see the drivers of a child class loader. */
-    private Connection connect(ConnectionSettings.Tls tls) throws SQLException {
-        Properties options = new Properties();
-        options.setProperty("user", settings.dsn().user());
-        options.setProperty("password", settings.dsn().password());
-        options.setProperty(
-                "sslMode",
-                switch (tls) {
-                    case OFF -> "disable";
-                    case UNVERIFIED -> "trust";
-                    case VERIFIED -> "verify-full";
-                });
-        options.setProperty(
-                "restrictedAuth",
-                AUTHENTICATION + (settings.allowsCleartextPasswords() ? ",mysql_clear_password" : ""));
-        // MySQL's caching_sha2_password needs it without TLS. The Go driver does the same.
-        options.setProperty("allowPublicKeyRetrieval", "true");
-        options.setProperty("allowLocalInfile", "false");
-        options.setProperty("permitRedirect", "false");
-        options.setProperty("useAffectedRows", "true");
-        options.setProperty("connectTimeout", millis(settings.connectTimeout()));
-        options.setProperty("socketTimeout", millis(settings.readTimeout()));
-        String attributes = settings.attributes();
-        if (attributes != null) {
-            options.setProperty("connectionAttributes", attributes);
-        }
-        Path authorities = settings.authorities();
-        if (authorities != null) {
-            options.setProperty("serverSslCert", certificates(authorities));
-        }
-        return Objects.requireNonNull(new Driver().connect("jdbc:mariadb://" + settings.dsn() + "/", options));
-    }
-
-    private static String millis(Duration duration) {
-        return Long.toString(Math.min(duration.toMillis(), Integer.MAX_VALUE));
-    }
-
-    /** The text, because the driver would take a name for a URL. Read for each connection, so that the file can be replaced. */
-    private static String certificates(Path file) {
-        String fault;
-        try {
-            String pem = TextFiles.decodeLeniently(Files.readAllBytes(file));
-            if (pem.contains(CERTIFICATE)) {
-                return pem.substring(pem.indexOf(CERTIFICATE));
-            }
-            fault = file + " has no certificate";
-        } catch (IOException e) {
-            fault = ErrorMessages.of(e);
-        }
-        throw new InvalidComponentException(
-                "metadata field 'pemPath': " + fault + " (expected: a PEM file with the certificates to trust)");
     }
 }

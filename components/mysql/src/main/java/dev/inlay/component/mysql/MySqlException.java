@@ -5,26 +5,31 @@ import dev.inlay.error.CommonError;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.sql.Connector.Fault;
+import dev.inlay.internal.sql.ForeignTableException;
+import dev.inlay.internal.sql.MySqlProbes;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Set;
 
 /** MySQL or MariaDB could not do something. The message names the database and the cause. */
 final class MySqlException extends InlayException implements PermanentFailure {
 
-    private static final int READ_ONLY = 1290;
     private static final int LOCK_TIMEOUT = 1205;
-    private static final int DEADLOCK = 1213;
+    private static final int NO_RIGHT = 1142;
+
+    /** A deadlock, and a row that MariaDB's snapshot isolation has found changed. Both roll the transaction back. */
+    private static final Set<Integer> CONFLICT = Set.of(1213, 1020);
 
     /** A server that is read-only, a transaction that is, InnoDB in read-only mode, and a Galera node outside of its cluster. */
-    private static final Set<Integer> NOT_WRITABLE = Set.of(READ_ONLY, 1792, 1836, 1047);
+    private static final Set<Integer> NOT_WRITABLE = Set.of(MySqlProbes.READ_ONLY, 1792, 1836, 1047);
 
     /** A shutdown, and a connection that was killed or idle for too long. */
     private static final Set<Integer> DISCONNECTED = Set.of(1053, 1927, 4031);
 
-    /** A refused login or right, and a variable of the connection string that is unknown or has an invalid value. */
-    private static final Set<Integer> PERMANENT = Set.of(1044, 1045, 1142, 1698, 1193, 1231, 1232);
+    /** A refused login or right, an unknown database, and a variable of the connection string that is unknown or has an invalid value. */
+    private static final Set<Integer> PERMANENT = Set.of(1044, 1045, 1049, NO_RIGHT, 1698, 1193, 1231, 1232);
 
     /** A text has characters that the character set of its column lacks. */
     private static final Set<Integer> FOREIGN_CHARACTERS = Set.of(1267, 1270, 1271, 1366, 3854, 3988);
@@ -49,7 +54,7 @@ final class MySqlException extends InlayException implements PermanentFailure {
 
     static Fault classify(SQLException error) {
         int code = error.getErrorCode();
-        if (code == DEADLOCK) {
+        if (CONFLICT.contains(code)) {
             return Fault.DEADLOCK;
         }
         if (NOT_WRITABLE.contains(code)) {
@@ -68,8 +73,18 @@ final class MySqlException extends InlayException implements PermanentFailure {
                 : ErrorMessages.of(root).replaceFirst("^\\(conn=\\d+\\) ", "");
     }
 
-    static SQLException readOnly() {
-        return new SQLException("the server is read-only (expected: the address of the primary)", "HY000", READ_ONLY);
+    /** Adds the statements for an administrator if the user has no right to execute them. */
+    static SQLException withAdviceOnRights(SQLException error, List<String> statements, String tables) {
+        return error.getErrorCode() != NO_RIGHT
+                ? error
+                : new SQLException(
+                        ErrorMessages.of(error)
+                                + " (expected: the right to create tables, or that an administrator grants"
+                                + " SELECT, INSERT, UPDATE and DELETE on " + tables
+                                + " and executes these statements:\n"
+                                + String.join(";\n", statements) + ";\n)",
+                        error.getSQLState(),
+                        NO_RIGHT);
     }
 
     static boolean isAboutCharacters(SQLException error) {
@@ -82,6 +97,15 @@ final class MySqlException extends InlayException implements PermanentFailure {
 
     boolean isDuplicateKey() {
         return code == DUPLICATE_KEY;
+    }
+
+    boolean isLockTimeout() {
+        return code == LOCK_TIMEOUT;
+    }
+
+    /** Whether the server has refused a statement on a connection that still works, so that the work has been rolled back. */
+    boolean isRefusal() {
+        return !isBeforeWork && (fault == Fault.OTHER || fault == Fault.DEADLOCK);
     }
 
     boolean lacksTableOrRight() {
@@ -100,6 +124,6 @@ final class MySqlException extends InlayException implements PermanentFailure {
 
     @Override
     public boolean isPermanent() {
-        return PERMANENT.contains(code);
+        return PERMANENT.contains(code) || getCause() instanceof ForeignTableException;
     }
 }

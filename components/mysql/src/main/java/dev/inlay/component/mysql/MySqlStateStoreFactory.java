@@ -4,23 +4,26 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.ComponentMetadata;
-import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataField;
-import dev.inlay.internal.sql.ConnectionPool;
-import dev.inlay.internal.sql.Connector;
-import dev.inlay.internal.sql.Database;
-import dev.inlay.internal.sql.SessionSetup;
+import dev.inlay.internal.sql.ApplicationConnections;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /** Creates {@code state.mysql}, for MySQL and MariaDB. It uses Dapr's tables. */
 public final class MySqlStateStoreFactory implements ComponentFactory {
 
-    private static final String DEFAULT_SCHEMA = "dapr_state_store";
-    private static final int DEFAULT_TIMEOUT_SECONDS = 20;
-    private static final int CONNECTIONS = 8;
+    private final ServerResolver servers;
+
+    /** Creates components whose metadata names their server. */
+    public MySqlStateStoreFactory() {
+        this.servers = ServerResolver.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    MySqlStateStoreFactory(Supplier<? extends ApplicationConnections> application) {
+        this.servers = new ServerResolver(application);
+    }
 
     @Override
     public String type() {
@@ -29,60 +32,19 @@ public final class MySqlStateStoreFactory implements ComponentFactory {
 
     @Override
     public List<MetadataField> fields() {
-        return List.of(
-                MetadataField.string("connectionString").asRequired().asSensitive(),
-                MetadataField.string("schemaName"),
+        return servers.fields(List.of(
                 MetadataField.string("tableName").withDefault("state"),
                 MetadataField.string("metadataTableName").withDefault("dapr_metadata"),
-                MetadataField.duration("cleanupInterval").withDefault("1h"),
-                MetadataField.number("timeoutInSeconds").withDefault(String.valueOf(DEFAULT_TIMEOUT_SECONDS)),
-                MetadataField.string("pemPath"));
+                MetadataField.duration("cleanupInterval").withDefault("1h")));
     }
 
     @Override
     public Component create(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
-        Dsn dsn = Dsn.parse(metadata.get("connectionString"));
-        int seconds = metadata.number("timeoutInSeconds", DEFAULT_TIMEOUT_SECONDS);
-        Duration timeout = Duration.ofSeconds(seconds > 0 ? seconds : DEFAULT_TIMEOUT_SECONDS);
-        ConnectionSettings settings = ConnectionSettings.of(dsn, metadata.find("pemPath"), timeout);
         StateSchema tables = new StateSchema(
-                checked("tableName", metadata.get("tableName")),
-                checked("metadataTableName", metadata.get("metadataTableName")));
-        Connector connector = new MySqlConnector(settings, schema(dsn, metadata.find("schemaName")), timeout);
-        if (!settings.ignored().isEmpty()) {
-            LoggerFactory.getLogger(MySqlStateStoreFactory.class)
-                    .warn(
-                            "State store {}: these settings of the connection have no effect: {}",
-                            context.name(),
-                            String.join(", ", settings.ignored()));
-        }
-        ConnectionPool pool =
-                new ConnectionPool("inlay-" + context.name(), connector, CONNECTIONS, Duration.ZERO, context.time());
-        return new MySqlStateStore(
-                context,
-                new Database(pool, SessionSetup.NONE, timeout),
-                tables,
-                metadata.duration("cleanupInterval", Duration.ofHours(1)));
-    }
-
-    private static String schema(Dsn dsn, @Nullable String field) {
-        if (dsn.database().isEmpty()) {
-            return field == null ? DEFAULT_SCHEMA : checked("schemaName", field);
-        }
-        if (field != null && !field.equals(dsn.database())) {
-            throw new InvalidComponentException(
-                    "metadata fields 'connectionString' and 'schemaName' name different databases (expected: only schemaName)");
-        }
-        return checked("connectionString", dsn.database());
-    }
-
-    /** It becomes a part of statements. */
-    private static String checked(String field, String name) {
-        if (!name.matches("\\w{1,64}")) {
-            throw new InvalidComponentException("metadata field '" + field
-                    + "' has an invalid name (expected: up to 64 letters, digits and underscores)");
-        }
-        return name;
+                ServerResolver.checked("tableName", metadata.get("tableName")),
+                ServerResolver.checked("metadataTableName", metadata.get("metadataTableName")));
+        Duration cleanupInterval = metadata.duration("cleanupInterval", Duration.ofHours(1));
+        return new MySqlStateStore(context, servers.ofState(context), tables, cleanupInterval);
     }
 }

@@ -3,7 +3,6 @@ package dev.inlay.component.mysql;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.Session;
-import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
 import java.sql.SQLException;
@@ -19,13 +18,8 @@ import java.util.Map;
  */
 record StateSchema(String table, String metadataTable) {
 
-    /** Each change of a table commits, and all of them can be repeated, so there is no lock. */
-    static final SqlDialect DIALECT = new SqlDialect(
-            "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = '%s'",
-            List.of());
-
     /** The most that fits into an index. */
-    private static final int KEY_LENGTH = 768;
+    static final String KEY_TYPE = "VARCHAR(768) CHARACTER SET utf8mb4";
 
     /**
      * The properties of a table.
@@ -41,11 +35,25 @@ record StateSchema(String table, String metadataTable) {
 
     /** @throws InvalidComponentException if a table of this name is of no use */
     Columns prepare(Session session) throws SQLException {
-        String keyType = "VARCHAR(" + KEY_LENGTH + ") CHARACTER SET utf8mb4 COLLATE " + exactCollation(session);
-        String createMetadata = "CREATE TABLE IF NOT EXISTS `" + metadataTable
+        String keyType = KEY_TYPE + " COLLATE " + exactCollation(session);
+        try {
+            create(session, metadataTable, createMetadata());
+            create(session, table, createTable(keyType));
+        } catch (SQLException e) {
+            throw MySqlException.withAdviceOnRights(
+                    e, List.of(createMetadata(), createTable(keyType)), metadataTable + ", " + table);
+        }
+        checkEngine(session);
+        return columns(session, "ALTER TABLE `" + table + "` MODIFY id " + keyType + " NOT NULL");
+    }
+
+    String createMetadata() {
+        return "CREATE TABLE IF NOT EXISTS `" + metadataTable
                 + "` (id VARCHAR(255) NOT NULL PRIMARY KEY, value TEXT NOT NULL)";
-        create(session, metadataTable, createMetadata, createMetadata);
-        create(session, table, createMetadata, """
+    }
+
+    String createTable(String keyType) {
+        return """
                 CREATE TABLE IF NOT EXISTS `%s` (
                   id %s NOT NULL PRIMARY KEY,
                   value JSON NOT NULL,
@@ -57,9 +65,7 @@ record StateSchema(String table, String metadataTable) {
                   row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT,
                   INDEX expiredate_idx (expiredate),
                   UNIQUE KEY row_id_uidx (row_id)
-                ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC""".formatted(table, keyType));
-        checkEngine(session);
-        return columns(session, "ALTER TABLE `" + table + "` MODIFY id " + keyType + " NOT NULL");
+                ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC""".formatted(table, keyType);
     }
 
     /** MariaDB and MySQL 8 each have a name for it. The one of MySQL 5.7 ignores trailing spaces. */
@@ -72,15 +78,15 @@ record StateSchema(String table, String metadataTable) {
     }
 
     /** Dapr records no version, so the first one is not recorded here either. */
-    private void create(Session session, String name, String createMetadata, String statement) throws SQLException {
+    private void create(Session session, String name, String statement) throws SQLException {
         String row = "'inlay-version-" + name + "'";
         VersionMark mark = new VersionMark(
                 metadataTable,
-                createMetadata,
+                createMetadata(),
                 "SELECT CAST(value AS SIGNED) FROM `" + metadataTable + "` WHERE id = " + row,
                 version -> "REPLACE INTO `" + metadataTable + "` (id, value) VALUES (" + row + ", '" + version + "')");
         SqlFormat format = new SqlFormat("the table " + name, mark, List.of(List.of(statement)), name);
-        new BlockingMigrator(session.connection(), DIALECT, format).migrate();
+        new BlockingMigrator(session.connection(), Server.DIALECT, format).migrate();
     }
 
     private void checkEngine(Session session) throws SQLException {

@@ -3,6 +3,7 @@ package dev.inlay.component.mysql;
 import dev.inlay.error.StateError;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -41,22 +42,31 @@ final class StateTable {
     private static final int MAX_VALUE_IN_PAGE = 16 << 10;
 
     /** What a statement has beside its value, with the longest key twice. */
-    private static final int STATEMENT_BYTES = 8 << 10;
+    static final int STATEMENT_BYTES = 8 << 10;
 
-    private static final String IS_LIVE = "(expiredate IS NULL OR expiredate > CURRENT_TIMESTAMP)";
+    static final String IS_LIVE = "(expiredate IS NULL OR expiredate > CURRENT_TIMESTAMP)";
     private static final String IS_EXPIRED = "expiredate <= CURRENT_TIMESTAMP";
     private static final String KEY_BYTES = "CAST(CONVERT(id USING utf8mb4) AS BINARY)";
     private static final String HAS_KEY = "id = ? AND " + KEY_BYTES + " = CAST(? AS BINARY)";
     private static final String HAS_ETAG = "CAST(eTag AS BINARY) = CAST(? AS BINARY) AND " + IS_LIVE;
     private static final String EXPIRY = "CURRENT_TIMESTAMP + INTERVAL ? SECOND";
-    private static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
+
+    /** MySQL's driver may send a text as bytes, of which the server makes no JSON. */
+    private static final String JSON = "CONVERT(? USING utf8mb4)";
+
+    static final String COLUMNS = " (value, isbinary, eTag, expiredate, id)";
+    static final String VALUES = "(" + JSON + ", ?, ?, " + EXPIRY + ", ?)";
+    static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
 
     /** The beginning of a pattern, up to its first wildcard. */
     private static final Pattern LITERAL = Pattern.compile("(?s)(?:[^%_\\\\]|\\\\.)++");
 
+    private static final Pattern ESCAPED = Pattern.compile("(?s)\\\\.|!");
+
     private final String table;
     private final StateSchema schema;
     private final StateSchema.Columns columns;
+    private final boolean countsFoundRows;
     private final String select;
     private final String upsert;
     private final String insertIfAbsent;
@@ -73,7 +83,9 @@ final class StateTable {
         }
     }
 
-    StateTable(StateSchema schema, StateSchema.Columns columns) {
+    /** @param countsFoundRows whether the connections may; see {@link Server#countsFoundRows} */
+    StateTable(StateSchema schema, StateSchema.Columns columns, boolean countsFoundRows) {
+        this.countsFoundRows = countsFoundRows;
         this.table = "`" + schema.table() + "`";
         this.schema = schema;
         this.columns = columns;
@@ -85,7 +97,7 @@ final class StateTable {
 
     /** Assignments see the results of earlier ones, so the new ETag tells the others whether the condition held. */
     private String insertOrReplaceIf(String condition) {
-        return "INSERT INTO " + table + " (value, isbinary, eTag, expiredate, id) VALUES (?, ?, ?, " + EXPIRY + ", ?)"
+        return "INSERT INTO " + table + COLUMNS + " VALUES " + VALUES
                 + " ON DUPLICATE KEY UPDATE eTag = IF(" + condition + ", VALUES(eTag), eTag)"
                 + Stream.of("id", "value", "isbinary", "expiredate")
                         .map(column -> ", %1$s = IF(eTag = VALUES(eTag), VALUES(%1$s), %1$s)".formatted(column))
@@ -112,7 +124,8 @@ final class StateTable {
         }
     }
 
-    private static Entry entry(Row row) {
+    /** Reads the value and then {@link #OTHER_COLUMNS}. */
+    static Entry entry(Row row) {
         String value = row.get(0, String.class);
         Long expiry = row.get(3, Long.class);
         return new Entry(
@@ -136,9 +149,50 @@ final class StateTable {
                 ? null
                 : first + Character.toString(Character.MAX_CODE_POINT).repeat(2);
         String sql = "SELECT id FROM " + table + " WHERE (? IS NULL OR id BETWEEN ? AND ?) AND (? IS NULL OR id > ?)"
-                + " AND CONVERT(id USING utf8mb4) COLLATE utf8mb4_bin LIKE ? AND " + IS_LIVE + " ORDER BY id LIMIT "
+                + " AND CONVERT(id USING utf8mb4) COLLATE utf8mb4_bin LIKE CONVERT(? USING utf8mb4) ESCAPE '!' AND "
+                + IS_LIVE + " ORDER BY id LIMIT "
                 + PAGE_ROWS;
-        return session.query(sql, row -> row.require(0, String.class), first, first, last, after, after, pattern);
+        return session.query(
+                sql, row -> row.require(0, String.class), first, first, last, after, after, withOwnEscapes(pattern));
+    }
+
+    /** Whether the backslash escapes by default depends on the SQL mode. */
+    private static String withOwnEscapes(String pattern) {
+        return ESCAPED.matcher(pattern)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        "!" + (match.group().equals("!") ? "!" : match.group().substring(1))));
+    }
+
+    /** The name, quoted. */
+    String name() {
+        return table;
+    }
+
+    StateSchema.Columns columns() {
+        return columns;
+    }
+
+    /** The same table on connections that the application has configured. */
+    StateTable forApplication() {
+        return new StateTable(schema, columns, true);
+    }
+
+    /** Whether {@link #apply} needs only one statement. */
+    boolean takesOneStatement(StoreOperation operation) {
+        return !countsFoundRows
+                || !(operation instanceof StoreSet set)
+                || set.etag() != null
+                || !isConditionalInsert(set);
+    }
+
+    private boolean isConditionalInsert(StoreSet set) {
+        return set.concurrency() == Concurrency.FIRST_WRITE || !columns.isExact();
+    }
+
+    /** Null for no expiry. The column has whole seconds, and the present one has begun. */
+    static @Nullable Long secondsToLive(StoreSet set) {
+        Duration ttl = set.ttl();
+        return ttl == null || ttl.isZero() ? null : ttl.toSeconds() + 1;
     }
 
     /** Whether the key is short enough to have a row. */
@@ -175,7 +229,7 @@ final class StateTable {
     }
 
     /**
-     * Applies a write or delete, with one statement that has an effect.
+     * Applies a write or delete atomically.
      *
      * @throws EtagMismatchException if the present value does not meet its conditions
      */
@@ -191,23 +245,29 @@ final class StateTable {
         checkLength(key);
         ValueColumn value = ValueColumn.of(set.value(), columns.parsesJson());
         long bytes = value.sentBytes() + STATEMENT_BYTES;
-        long maxPacket = PacketLimit.of(session).bytes();
+        long maxPacket = session.maxPacket();
         if (bytes > maxPacket) {
             throw refused("the value of key " + key + " needs a statement of " + bytes + " bytes (expected: at most "
                     + maxPacket + ", or a higher max_allowed_packet)");
         }
-        Duration ttl = set.ttl();
-        // The column has whole seconds, and the present one has begun.
-        Long seconds = ttl == null || ttl.isZero() ? null : ttl.toSeconds() + 1;
+        Long seconds = secondsToLive(set);
         String etag = UUID.randomUUID().toString();
         if (set.etag() != null) {
-            String sql = "UPDATE " + table + " SET value = ?, isbinary = ?, eTag = ?, expiredate = " + EXPIRY
+            String sql = "UPDATE " + table + " SET value = " + JSON + ", isbinary = ?, eTag = ?, expiredate = " + EXPIRY
                     + " WHERE " + HAS_KEY + " AND " + HAS_ETAG;
-            return write(session, key, sql, value.json(), value.isBinary(), etag, seconds, key, key, set.etag());
+            return write(session, key, sql, value.json(), value.isBinary(), etag, seconds, key, key, set.etag()) > 0;
         }
         boolean isFirst = set.concurrency() == Concurrency.FIRST_WRITE;
-        if (write(
-                session, key, isFirst ? insertIfAbsent : upsert, value.json(), value.isBinary(), etag, seconds, key)) {
+        Work<Boolean> insert = open -> {
+            long rows = write(
+                    open, key, isFirst ? insertIfAbsent : upsert, value.json(), value.isBinary(), etag, seconds, key);
+            // A row that was found and kept counts as much as a new one. It stays locked until the transaction ends.
+            return rows == 1 && !takesOneStatement(set)
+                    ? find(open, select + " FOR UPDATE", key).stream()
+                            .anyMatch(row -> row.etag().equals(etag))
+                    : rows > 0;
+        };
+        if (Boolean.TRUE.equals(takesOneStatement(set) ? insert.run(session) : session.transaction(insert))) {
             return true;
         }
         if (!isFirst || (!columns.isExact() && hasSimilarKey(session, key))) {
@@ -218,14 +278,14 @@ final class StateTable {
 
     private boolean hasSimilarKey(Session session, String key) throws SQLException {
         return session
-                .query("SELECT id FROM " + table + " WHERE id = ?", row -> row.require(0, String.class), key)
+                .query("SELECT id FROM " + table + " WHERE id = ? FOR UPDATE", row -> row.require(0, String.class), key)
                 .stream()
                 .anyMatch(stored -> !stored.equals(key));
     }
 
-    private boolean write(Session session, String key, String sql, @Nullable Object... parameters) throws SQLException {
+    private long write(Session session, String key, String sql, @Nullable Object... parameters) throws SQLException {
         try {
-            return session.update(sql, parameters) > 0;
+            return session.update(sql, parameters);
         } catch (SQLException e) {
             if (MySqlException.isAboutCharacters(e)) {
                 throw refusedKey(key, "has characters that the character set of the table lacks");

@@ -1,17 +1,23 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.codec.JsonCodec;
-import dev.inlay.codec.TypeRef;
-import dev.inlay.component.postgres.Run.Entry;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
-import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.VacuumSettings;
+import dev.inlay.internal.sql.VacuumWatch;
 import dev.inlay.internal.text.Sha256;
 import dev.inlay.pubsub.BrokerMessage;
-import java.lang.reflect.Type;
+import dev.inlay.pubsub.internal.sql.BrokerSettings;
+import dev.inlay.pubsub.internal.sql.MessageStore;
+import dev.inlay.pubsub.internal.sql.NewMessage;
+import dev.inlay.pubsub.internal.sql.Run;
+import dev.inlay.pubsub.internal.sql.Run.Entry;
+import dev.inlay.pubsub.internal.sql.Settlement;
+import dev.inlay.pubsub.internal.sql.SqlBroker;
+import dev.inlay.time.Sessions;
+import dev.inlay.time.TimeSource;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,45 +25,96 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** Reads and writes the messages of the database. */
-final class MessageTable {
-
-    private static final Type METADATA = new TypeRef<Map<String, String>>() {}.type();
+/**
+ * The messages in PostgreSQL. Publishers wake the members by notifications, which all subscriptions get on one connection. A notification
+ * can be lost with that connection.
+ */
+final class MessageTable implements MessageStore {
 
     private static final int MAX_COLLISIONS = 3;
+    private static final Duration FIRST_RECONNECT = Duration.ofMillis(200);
+    private static final Duration MAX_RECONNECT = Duration.ofSeconds(1);
 
+    /**
+     * The tables are empty most of the time, and then full: statistics say nothing about them, and the right plan always uses the
+     * indexes.
+     */
+    private static final Map<String, String> PLANS = Map.of(
+            "enable_seqscan", "off",
+            "enable_bitmapscan", "off",
+            "enable_hashjoin", "off",
+            "enable_mergejoin", "off",
+            "enable_sort", "off",
+            "jit", "off");
+
+    private final Server server;
+    private final Schema schema;
     private final Database database;
     private final MessageStatements sql;
     private final MessageFloors floors;
     private final JsonCodec json;
     private final Duration lease;
+    private final TimeSource time;
 
-    /** @param lease how long a member has a message before another one can take it */
-    MessageTable(Database database, MessageStatements sql, MessageFloors floors, JsonCodec json, Duration lease) {
-        this.database = database;
-        this.sql = sql;
-        this.floors = floors;
+    MessageTable(Server server, Schema schema, JsonCodec json, BrokerSettings settings) {
+        this.server = server;
+        this.schema = schema;
+        this.database = server.database(PLANS);
+        this.sql = MessageStatements.of(schema);
+        this.floors = new MessageFloors(database, schema.messages());
         this.json = json;
-        this.lease = lease;
+        this.lease = settings.lease();
+        this.time = settings.time();
     }
 
-    /** Creates a consumer group if it does not exist, and returns its number. */
-    Mono<Integer> group(String topic, String name) {
+    @Override
+    public Mono<Void> migrate() {
+        return server.migrate(schema.format(), schema.tables())
+                .then(VacuumSettings.apply(server.database(Map.of())::update, schema.messages()));
+    }
+
+    @Override
+    public Disposable watch(Readers readers) {
+        return Disposables.composite(
+                Sessions.keepOpen(listen(readers), FIRST_RECONNECT, MAX_RECONNECT, time)
+                        .subscribe(),
+                SqlBroker.every(VacuumWatch.INTERVAL, Mono.defer(() -> floors.survey(readers.groups())), time));
+    }
+
+    /** Wakes the readers of the groups in each notification; all of them when one can have been lost. */
+    private Mono<Void> listen(Readers readers) {
+        Runnable wakeAll = () -> readers.wake(group -> true);
+        return server.listen(schema.channel(), wakeAll)
+                .doOnNext(groups -> {
+                    List<String> numbers = List.of(groups.split(","));
+                    readers.wake(group -> groups.isEmpty() || numbers.contains(Integer.toString(group)));
+                })
+                .then()
+                .doOnTerminate(wakeAll);
+    }
+
+    @Override
+    public boolean isUnavailable(Throwable failure) {
+        return failure instanceof DatabaseException known && known.isUnavailable();
+    }
+
+    @Override
+    public Mono<Integer> group(String topic, String name) {
         return database.queryFirst(sql.group(), row -> row.require(0, Integer.class), topic, name);
     }
 
-    /** Stores messages for all groups of their topics, and notifies the members. */
-    Mono<Void> insert(List<NewMessage> messages) {
+    @Override
+    public Mono<Void> insert(List<NewMessage> messages) {
         return database.update(
                         sql.insert(),
                         column(messages, NewMessage::topic, String[]::new),
@@ -68,12 +125,8 @@ final class MessageTable {
                 .then();
     }
 
-    /**
-     * Takes messages in the order of their publication.
-     *
-     * @param limit for the runs, and for the messages that follow in them
-     */
-    Mono<Collection<Run>> take(int group, String topic, int limit, int messages, long bytes) {
+    @Override
+    public Mono<Collection<Run>> take(int group, String topic, int limit, int messages, long bytes) {
         List<Object> parameters = new ArrayList<>(List.of(
                 group, limit, seconds(lease), ThreadLocalRandom.current().nextInt(), messages, bytes));
         String statement = sql.take();
@@ -117,8 +170,8 @@ final class MessageTable {
         return error instanceof DatabaseException known && known.has(DatabaseException.NOT_UNIQUE);
     }
 
-    /** Deletes what is done, and lets the messages after it be taken. */
-    Mono<Void> settle(List<Settlement> settlements) {
+    @Override
+    public Mono<Void> settle(List<Settlement> settlements) {
         List<Settled> done = settlements.stream()
                 .flatMap(each -> IntStream.range(0, each.done()).mapToObj(index -> Settled.of(each, index)))
                 .toList();
@@ -140,7 +193,11 @@ final class MessageTable {
             Duration pause = settlement.nextAfter();
             Entry entry = run.entries().get(index);
             return new Settled(
-                    run.group(), entry.id(), run.attempt(index), entry.digest(), pause == null ? 0 : seconds(pause));
+                    run.group(),
+                    entry.id(),
+                    run.attempt(index),
+                    entry.fingerprint(),
+                    pause == null ? 0 : seconds(pause));
         }
     }
 
@@ -158,39 +215,35 @@ final class MessageTable {
                         .then();
     }
 
-    Mono<Long> count(String topic, String group) {
+    @Override
+    public Mono<Long> count(String topic, String group) {
         return database.queryFirst(sql.count(), row -> row.require(0, Long.class), topic, group);
     }
 
-    Mono<Usage> usage(String topic, String group) {
+    @Override
+    public Mono<Usage> usage(String topic, String group) {
         return database.queryFirst(
                 sql.usage(), row -> new Usage(row.require(0, Long.class), row.require(1, Long.class)), topic, group);
     }
 
-    Flux<BrokerMessage> peek(String topic, String group, int limit) {
-        return Pages.read(
-                        limit,
-                        (@Nullable WaitingRow last) -> database.query(
-                                sql.peek(),
-                                row -> new WaitingRow(row.require(0, Long.class), message(topic, row, 1)),
-                                topic,
-                                group,
-                                limit,
-                                last == null ? 0L : last.id()))
-                .map(WaitingRow::message);
+    @Override
+    public Mono<List<Waiting>> page(String topic, String group, long after, int limit) {
+        return database.query(
+                sql.peek(),
+                row -> new Waiting(row.require(0, Long.class), message(topic, row, 1)),
+                topic,
+                group,
+                limit,
+                after);
     }
 
-    private record WaitingRow(long id, BrokerMessage message) {}
-
-    /** Deletes messages whose time to live has passed. */
-    Mono<Void> expire() {
+    @Override
+    public Mono<Void> expire() {
         return database.update(sql.expire()).then();
     }
 
     private BrokerMessage message(String topic, Row row, int column) {
-        byte[] metadata = row.require(column, String.class).getBytes(StandardCharsets.UTF_8);
-        Map<String, String> decoded = json.decode(metadata, METADATA);
-        return new BrokerMessage(topic, row.require(column + 1, byte[].class), Objects.requireNonNull(decoded));
+        return NewMessage.read(topic, row.require(column, String.class), row.require(column + 1, byte[].class), json);
     }
 
     private static double seconds(Duration duration) {

@@ -3,18 +3,16 @@ package dev.inlay.component.postgres;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
-import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.sql.ApplicationDatabase;
-import java.time.Duration;
+import dev.inlay.pubsub.internal.sql.BrokerSettings;
+import dev.inlay.pubsub.internal.sql.SqlBroker;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates {@code pubsub.postgresql}: publish/subscribe for teams that have PostgreSQL and no broker. Dapr has no such type. */
 public final class PostgresBrokerFactory implements ComponentFactory {
-
-    private static final int CONCURRENCY = 10;
 
     private final ServerResolver servers;
 
@@ -35,32 +33,18 @@ public final class PostgresBrokerFactory implements ComponentFactory {
 
     @Override
     public List<MetadataField> fields() {
-        return Stream.concat(
-                        ServerResolver.fields().stream(),
-                        Stream.of(
-                                TablePrefix.FIELD,
-                                MetadataField.string("consumerID"),
-                                MetadataField.duration("processingTimeout").withDefault("15s"),
-                                MetadataField.duration("redeliverInterval").withDefault("60s"),
-                                MetadataField.number("concurrency").withDefault(Integer.toString(CONCURRENCY))))
+        return Stream.of(ServerResolver.fields(), List.of(TablePrefix.FIELD), BrokerSettings.FIELDS)
+                .flatMap(List::stream)
                 .toList();
     }
 
     @Override
     public Component create(ComponentContext context) {
-        ComponentMetadata metadata = context.metadata();
-        String prefix = TablePrefix.of(metadata, "pubsub_messages_new", "pubsub_messages_new_by_lane");
-        String group = metadata.find("consumerID");
-        GroupReader.Timing timing = new GroupReader.Timing(
-                metadata.number("concurrency", CONCURRENCY),
-                metadata.duration("processingTimeout", Duration.ofSeconds(15)),
-                metadata.duration("redeliverInterval", Duration.ofSeconds(60)),
-                context.time());
-        return new PostgresBroker(
-                servers.shared(context, Schema.withPrefix(prefix).version()),
-                Schema.withPrefix(prefix),
-                context.json(),
-                group == null ? context.app().appId() : group,
-                timing);
+        Schema schema = Schema.withPrefix(
+                TablePrefix.of(context.metadata(), "pubsub_messages_new", "pubsub_messages_new_by_lane"));
+        BrokerSettings settings = BrokerSettings.of(context);
+        Server server = servers.shared(context, schema.version());
+        return new SqlBroker(
+                server, new MessageTable(server, schema, context.json(), settings), context.json(), settings);
     }
 }

@@ -1,6 +1,7 @@
 package dev.inlay.component.postgres;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.cluster.internal.sql.SqlClusterStore;
 import dev.inlay.component.Component;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentFactory;
@@ -42,9 +43,12 @@ public final class PostgresClusterStoreFactory implements ComponentFactory {
         String prefix =
                 TablePrefix.of(context.metadata(), "cluster_jobs", "cluster_jobs_queue", "cluster_scheduler_replicas")
                         + "cluster_";
-        return new PostgresClusterStore(
-                servers.shared(context, prefix + "version"),
-                prefix,
+        Server server = servers.shared(context, prefix + "version");
+        return new SqlClusterStore(
+                server,
+                server.database(PostgresMembers.SETTINGS),
+                server.reserve(PostgresMembers.SETTINGS),
+                new PostgresMembers(prefix),
                 context.time().uncontrolled());
     }
 }

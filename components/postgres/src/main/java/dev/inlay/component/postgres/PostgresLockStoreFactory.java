@@ -5,7 +5,9 @@ import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.lock.LockStore;
+import dev.inlay.lock.internal.SqlLockStore;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -38,6 +40,7 @@ public final class PostgresLockStoreFactory implements ComponentFactory {
     @Override
     public LockStore create(ComponentContext context) {
         String table = TablePrefix.of(context.metadata(), "locks", "locks_version") + "locks";
-        return new PostgresLockStore(servers.shared(context, table + "_version"), table, context.time());
+        Server server = servers.shared(context, table + "_version");
+        return new SqlLockStore(server, server.database(Map.of()), new PostgresLocks(table), context.time());
     }
 }

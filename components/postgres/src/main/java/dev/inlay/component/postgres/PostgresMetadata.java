@@ -8,6 +8,7 @@ import dev.inlay.component.postgres.internal.JdbcDriver;
 import dev.inlay.internal.sql.ConnectionPool;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.PostgresProcessLimit;
+import dev.inlay.internal.sql.SharedPools;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,11 +139,12 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
         return new DriverProperties(settings, user(), connectTimeout(), isCaching(), 0, false).hosts(address());
     }
 
-    private SharedPools.Share sharedPool(ComponentContext context, String address, PostgresConnector.Hosts hosts) {
-        SharedPools.Key key = new SharedPools.Key(settings, maxConnections(), maxIdleTime(), isCaching());
+    private SharedPools.Share<Server.PoolContext> sharedPool(
+            ComponentContext context, String address, PostgresConnector.Hosts hosts) {
+        Server.PoolKey key = new Server.PoolKey(settings, maxConnections(), maxIdleTime(), isCaching());
         // Conditions rely on seeing the latest version of a locked row. At a stricter level, contention is an error.
         Map<String, String> ofSessions = Map.of("default_transaction_isolation", "read committed");
-        return SharedPools.acquire(
+        return Server.POOLS.acquire(
                 context.app(), key, () -> pool(address, hosts, ofSessions, key.size(), context.time()));
     }
 
@@ -161,7 +164,8 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
         });
     }
 
-    private Server server(TimeSource time, TableLocation location, Supplier<SharedPools.Share> pool) {
+    private Server server(
+            TimeSource time, TableLocation location, Supplier<SharedPools.Share<Server.PoolContext>> pool) {
         ServerSettings ofUser = ServerSettings.of(ConnectionParameters.ofTheServer(settings));
         Duration timeout = timeout();
         try {
@@ -172,13 +176,13 @@ record PostgresMetadata(Map<String, String> settings, ComponentMetadata metadata
         }
     }
 
-    private SharedPools.Share pool(
+    private SharedPools.Share<Server.PoolContext> pool(
             String address, PostgresConnector.Hosts hosts, Map<String, String> ofSessions, int size, TimeSource time) {
         // The driver applies the connect timeout to each response. The whole login can take longer on a busy machine.
         Duration loginTimeout = Collections.max(List.of(connectTimeout(), MIN_LOGIN_TIMEOUT));
         PostgresConnector connector = new PostgresConnector(address, hosts, loginTimeout, ofSessions);
         return SharedPools.Share.exclusive(
-                connector,
+                new Server.PoolContext(connector, new AtomicBoolean()),
                 new ConnectionPool(
                         "inlay-postgres",
                         new PostgresProcessLimit(connector, size, timeout(), time),

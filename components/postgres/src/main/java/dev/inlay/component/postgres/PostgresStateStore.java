@@ -114,7 +114,7 @@ final class PostgresStateStore extends StateOperations implements JoinableStore,
                                 && (known.isPermanent()
                                         || known.has(DatabaseException.NO_TABLE)
                                         || known.has(DatabaseException.NO_COLUMN)))
-                .after(Mono.defer(() -> server.migrate(tables.format(), List.of(), tables.names())));
+                .after(Mono.defer(() -> server.migrate(tables.format(), tables.names())));
     }
 
     @Override

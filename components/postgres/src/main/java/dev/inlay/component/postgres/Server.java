@@ -7,34 +7,52 @@ import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.PostgresProcessLimit;
 import dev.inlay.internal.sql.SessionSetup;
+import dev.inlay.internal.sql.SharedPools;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
+import dev.inlay.internal.sql.SqlServer;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** One component's access to PostgreSQL. Connects when there is something to do. Calls fail with {@link DatabaseException}. */
-final class Server {
+final class Server implements SqlServer {
+
+    static final SharedPools<PoolKey, PoolContext> POOLS = new SharedPools<>();
 
     private static final SqlDialect DIALECT = SqlDialect.postgresql(5317500600002L);
 
-    private final SharedPools.Share share;
+    private final SharedPools.Share<PoolContext> share;
     private final Map<String, String> ofUser;
     private final TableLocation location;
     private final Duration timeout;
     private final TimeSource time;
     private final Database unchanged;
 
+    /** @param settings by their names in libpq */
+    record PoolKey(Map<String, String> settings, int size, Duration maxIdleTime, boolean isCaching) {
+
+        /** The settings contain the password. */
+        @Override
+        public String toString() {
+            return "the key of a pool";
+        }
+    }
+
+    /** @param isOneWaiting whether a connection of the pool waits for a lock; see {@link LockWaits} */
+    record PoolContext(PostgresConnector connector, AtomicBoolean isOneWaiting) {}
+
     /**
      * @param ofUser the server's settings in the connection string
      * @param timeout for each call
      */
     Server(
-            SharedPools.Share share,
+            SharedPools.Share<PoolContext> share,
             Map<String, String> ofUser,
             TableLocation location,
             Duration timeout,
@@ -49,23 +67,25 @@ final class Server {
 
     /** For statements that need these settings of the server. */
     Database database(Map<String, String> settings) {
-        return new Database(share.pool(), new SessionSettings(share.connector(), ofUser, location, settings), timeout);
+        return new Database(
+                share.pool(), new SessionSettings(share.context().connector(), ofUser, location, settings), timeout);
     }
 
     /** The same on one more connection, which no other work can occupy. The caller closes its pool. */
     Database reserve(Map<String, String> settings) {
         ConnectionPool reserved = new ConnectionPool(
                 "inlay-postgres-lease",
-                new PostgresProcessLimit(share.connector(), 1, timeout, time),
+                new PostgresProcessLimit(share.context().connector(), 1, timeout, time),
                 1,
                 Duration.ZERO,
                 time);
-        return new Database(reserved, new SessionSettings(share.connector(), ofUser, location, settings), timeout);
+        return new Database(
+                reserved, new SessionSettings(share.context().connector(), ofUser, location, settings), timeout);
     }
 
     /** @param database one of this server, with the {@linkplain LockWaits#LOCK_TIMEOUT lock timeout} */
     LockWaits lockWaits(Database database, String table) {
-        return new LockWaits(database, table, share.isOneWaiting(), time);
+        return new LockWaits(database, table, share.context().isOneWaiting(), time);
     }
 
     /** For work that takes the session as it is, and behind a pooler executes {@link #transactionSettings} itself. */
@@ -80,11 +100,12 @@ final class Server {
 
     /** Whether the connections lead to a pooler. Known once there is one. */
     boolean isPooled() {
-        return share.connector().isPooled();
+        return share.context().connector().isPooled();
     }
 
-    String address() {
-        return share.connector().address();
+    @Override
+    public String address() {
+        return share.context().connector().address();
     }
 
     /** From now on, the component keeps the connections of the shared pool open. {@link #migrate} does this, too. */
@@ -92,14 +113,14 @@ final class Server {
         share.isStarted().set(true);
     }
 
-    /** Fails unless the server accepts writes. */
-    Mono<Void> ping() {
+    @Override
+    public Mono<Void> ping() {
         return unchanged.read(PostgresProbes::checkWritable).then();
     }
 
     /** See {@link ChannelListener#listen}. */
     Flux<String> listen(String channel, Runnable whenListening) {
-        return new ChannelListener(share.connector(), timeout, time)
+        return new ChannelListener(share.context().connector(), timeout, time)
                 .listen(channel, whenListening)
                 // The other connections lead to the same server.
                 .onErrorResume(
@@ -107,12 +128,12 @@ final class Server {
                         lost -> share.pool().evictAll().then(Mono.error(lost.failure)));
     }
 
-    /**
-     * Creates or migrates tables. Fails with the missing statements if the user has no right to execute them.
-     *
-     * @param locks statements that keep other programs from migrating at the same time
-     * @param tables those that the user must be granted
-     */
+    @Override
+    public Mono<Void> migrate(SqlFormat format, String tables) {
+        return migrate(format, List.of(), tables);
+    }
+
+    /** @param locks statements that keep other programs from migrating at the same time */
     Mono<Void> migrate(SqlFormat format, List<String> locks, String tables) {
         start();
         Database database = database(Map.of());
@@ -145,7 +166,8 @@ final class Server {
                 + user + "\";\n";
     }
 
-    Mono<Void> close() {
+    @Override
+    public Mono<Void> close() {
         return share.release();
     }
 }

@@ -10,13 +10,13 @@ class ClusterScriptTests {
 
     @Test
     void theScriptsForAdministratorsAreTheMigrations() {
-        assertScript("cluster.sql", PostgresClusterStore.format("inlay_cluster_"));
+        assertScript("cluster.sql", new PostgresMembers("inlay_cluster_").format());
         assertScript("pubsub.sql", Schema.withPrefix("inlay_").format());
-        assertScript("locks.sql", PostgresLockStore.format("inlay_locks"));
+        assertScript("locks.sql", new PostgresLocks("inlay_locks").format());
     }
 
     private static void assertScript(String name, SqlFormat format) {
-        assertThat(PostgresClusterStore.class.getResourceAsStream(name))
+        assertThat(PostgresMembers.class.getResourceAsStream(name))
                 .asString(StandardCharsets.UTF_8)
                 .isEqualToNormalizingWhitespace(String.join(";\n", format.statementsAfter(0)) + ";");
     }

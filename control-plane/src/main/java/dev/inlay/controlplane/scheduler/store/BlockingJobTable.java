@@ -70,7 +70,7 @@ public final class BlockingJobTable implements AutoCloseable {
 
     /** Returns the number of deleted jobs. */
     public int deleteAll(String prefix) throws SQLException {
-        return Math.toIntExact(jobs.deleteAll(prefix).execute(session));
+        return Math.toIntExact(jobs.deleteAll(session, prefix));
     }
 
     /** Stores all of the jobs or none, and replaces those with the same keys. */

@@ -24,7 +24,7 @@ public final class JdbcJobStore extends SqlJobStore implements AutoCloseable {
         static Pools of(SchedulerConnector connector) {
             JobScope scope = connector.scope();
             Database database = connector.pool("scheduler-sql", POOL_SIZE);
-            return new Pools(scope, database, scope.isPostgres() ? connector.pool("scheduler-renewal", 1) : database);
+            return new Pools(scope, database, scope.isShared() ? connector.pool("scheduler-renewal", 1) : database);
         }
     }
 

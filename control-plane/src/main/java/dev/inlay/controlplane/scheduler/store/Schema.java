@@ -4,6 +4,7 @@ import dev.inlay.internal.format.NewerFormatException;
 import dev.inlay.internal.sql.BlockingMigrator;
 import dev.inlay.internal.sql.SqlDialect;
 import dev.inlay.internal.sql.SqlFormat;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.sql.VersionMark;
 import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.JobTables;
@@ -21,7 +22,8 @@ final class Schema {
     private Schema() {}
 
     static JobScope scope(Dialect dialect) {
-        return new JobScope(dialect == Dialect.POSTGRESQL, JOBS, REPLICAS, "");
+        return new JobScope(
+                dialect == Dialect.POSTGRESQL ? SqlProduct.POSTGRESQL : SqlProduct.SQLITE, JOBS, REPLICAS, "");
     }
 
     /** Creates or migrates the tables. Fails if they are newer. */

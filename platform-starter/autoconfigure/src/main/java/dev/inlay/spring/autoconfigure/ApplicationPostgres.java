@@ -5,6 +5,7 @@ import dev.inlay.component.internal.PostgresUrl;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.sql.ApplicationDatabase;
 import dev.inlay.internal.sql.ConnectionSource;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.internal.datasource.DataSourceBeans;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.Option;
@@ -44,7 +45,7 @@ final class ApplicationPostgres implements ApplicationDatabase {
         jdbc = details(context, "jdbc", "JdbcConnectionDetails");
         r2dbc = details(context, "r2dbc", "R2dbcConnectionDetails");
         try {
-            source = choose(new DataSourceBeans(context));
+            source = choose(new DataSourceBeans(context, SqlProduct.POSTGRESQL));
         } catch (InvalidComponentException | BeansException e) {
             // Only a component that names no server fails for it.
             problem = e;
@@ -93,7 +94,7 @@ final class ApplicationPostgres implements ApplicationDatabase {
         if (url != null) {
             return beans.sameAs(url, jdbcProperties());
         }
-        return hasConnectionString() ? null : beans.ofPostgres();
+        return hasConnectionString() ? null : beans.primaryOrOnly();
     }
 
     @Override

@@ -34,6 +34,10 @@ record ClusterComponents(Store store, InlayProperties properties) {
         // State is in Dapr's tables and keys, whose prefixes mean something else.
         metadata.remove("tablePrefix");
         metadata.remove("keyPrefix");
+        if (store == Store.MYSQL) {
+            metadata.put("tableName", "inlay_state");
+            metadata.put("metadataTableName", "inlay_metadata");
+        }
         metadata.putAll(properties.state().metadata());
         String name = properties.state().defaultStore();
         return store == Store.POSTGRESQL
@@ -56,11 +60,14 @@ record ClusterComponents(Store store, InlayProperties properties) {
         return manifest(LockBlock.DEFAULT_STORE, "lock", "v1", metadata);
     }
 
-    /** The same for all components, so that those of PostgreSQL share one pool. */
+    /** The same for all components, so that those of a SQL database share one pool. */
     private Map<String, String> metadata() {
         Map<String, String> metadata = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        if (store == Store.POSTGRESQL) {
+        if (store != Store.REDIS) {
             metadata.put("connectionMaxIdleTime", "30s");
+        }
+        if (store == Store.MYSQL) {
+            metadata.put("maxConns", "8");
         }
         metadata.putAll(properties.cluster().metadata());
         return metadata;

@@ -11,6 +11,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.MetadataItem;
 import dev.inlay.component.internal.PostgresUrl;
 import dev.inlay.component.redis.RedisConnectionSettings;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
 import java.time.Duration;
@@ -63,10 +64,10 @@ final class ClusterConfigurer {
         ComponentManifest cluster = components.cluster();
         boolean hasLibrary =
                 factories.stream().anyMatch(factory -> factory.type().equals(cluster.type()));
-        if (components.store() == Store.POSTGRESQL) {
-            checkPostgres(hasLibrary);
-        } else {
-            checkRedis(hasLibrary);
+        switch (components.store()) {
+            case POSTGRESQL -> checkPostgres(hasLibrary);
+            case MYSQL -> checkMySql(hasLibrary);
+            case REDIS -> checkRedis(hasLibrary);
         }
         if (mapper.isClusterMember()) {
             checkActorStore();
@@ -104,7 +105,26 @@ final class ClusterConfigurer {
                         ? "The application has no PostgreSQL. Set spring.datasource.url as jdbc:postgresql://<host>/<database>,"
                                 + " or spring.r2dbc.url, or declare a DataSource bean, or set " + own
                         : "The URL of the application's database begins with '" + other + "', not with "
-                                + PostgresUrl.JDBC + ". Use redis, or name a PostgreSQL in " + own);
+                                + PostgresUrl.JDBC + (SqlProduct.MYSQL.hasUrl(other) ? ". Use mysql" : ". Use redis")
+                                + ", or name a PostgreSQL in " + own);
+    }
+
+    private void checkMySql(boolean hasLibrary) {
+        if (!hasLibrary) {
+            throw invalid("The components for MySQL are missing. Add the dependency dev.inlay:inlay-component-mysql.");
+        }
+        String own = "inlay.cluster.metadata.connectionString as <user>:<password>@tcp(<host>:3306)/<database>.";
+        try {
+            if (hasField("connectionString")
+                    || context.getBean(ApplicationMySql.class).source() != null) {
+                return;
+            }
+        } catch (InvalidComponentException e) {
+            throw invalid("The cluster cannot use the application's database: " + e.getMessage() + ". Set " + own);
+        }
+        throw invalid("The application has no DataSource for MySQL or MariaDB. Add spring-boot-starter-jdbc and set"
+                + " spring.datasource.url as jdbc:mysql://<host>/<database> or jdbc:mariadb://<host>/<database>, or set "
+                + own);
     }
 
     private void checkRedis(boolean hasLibrary) {

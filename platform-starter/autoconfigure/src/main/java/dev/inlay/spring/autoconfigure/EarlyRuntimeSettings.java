@@ -78,7 +78,7 @@ public final class EarlyRuntimeSettings implements AutoCloseable {
             }
         }
         if (ClassUtils.isPresent(InlayPostgresAutoConfiguration.CONFIGURATION_FACTORY, classes)) {
-            factories.add(InlayPostgresAutoConfiguration.withDatabase(
+            factories.add(DefaultConnectionFactory.of(
                     InlayPostgresAutoConfiguration.CONFIGURATION_FACTORY,
                     classes,
                     () -> new ApplicationPostgres(environment)));

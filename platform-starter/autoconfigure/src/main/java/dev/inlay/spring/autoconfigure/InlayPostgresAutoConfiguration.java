@@ -4,18 +4,12 @@ import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayProperties.Cluster.Store;
-import dev.inlay.spring.internal.LateLookup;
-import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.util.ClassUtils;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for PostgreSQL components: one that names no server uses the application's database. That
@@ -32,12 +26,6 @@ public class InlayPostgresAutoConfiguration {
     static final String STATE_FACTORY = PACKAGE + "PostgresStateStoreFactory";
     static final String CONFIGURATION_FACTORY = PACKAGE + "PostgresConfigurationStoreFactory";
 
-    private static final List<String> SCHEMA_OWNERS = List.of(
-            "org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer",
-            "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer",
-            "liquibase.integration.spring.SpringLiquibase",
-            "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer");
-
     @Bean
     @Lazy
     ApplicationPostgres inlayApplicationPostgres(ApplicationContext context) {
@@ -50,9 +38,7 @@ public class InlayPostgresAutoConfiguration {
         if (isDefault
                 || properties.components().values().stream()
                         .anyMatch(each -> "state.postgresql".equalsIgnoreCase(each.type()))) {
-            // The store starts with the runtime, and these may be the only ones that have the right to create its
-            // tables.
-            SCHEMA_OWNERS.forEach(owner -> ApplicationPostgres.beansOfType(context, owner));
+            DefaultConnectionFactory.awaitMigrations(context);
         }
         return withApplicationsDatabase(STATE_FACTORY, context);
     }
@@ -79,20 +65,7 @@ public class InlayPostgresAutoConfiguration {
     }
 
     private static ComponentFactory withApplicationsDatabase(String factory, ApplicationContext context) {
-        return withDatabase(factory, context.getClassLoader(), () -> context.getBean(ApplicationPostgres.class));
-    }
-
-    static ComponentFactory withDatabase(
-            String factory, @Nullable ClassLoader classes, Supplier<ApplicationPostgres> database) {
-        Class<?> type = ClassUtils.resolveClassName(factory, classes);
-        Supplier<ApplicationPostgres> once = new LateLookup<>(database);
-        try {
-            return new DefaultConnectionFactory(
-                    (ComponentFactory) BeanUtils.instantiateClass(type.getDeclaredConstructor(Supplier.class), once),
-                    once);
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException(
-                    "inlay-component-postgres is older than the starter (expected: the same version)", e);
-        }
+        return DefaultConnectionFactory.of(
+                factory, context.getClassLoader(), () -> context.getBean(ApplicationPostgres.class));
     }
 }

@@ -55,7 +55,7 @@ final class LocalFileCheck {
         }
         return data.isEmpty()
                 ? null
-                : "Set inlay.cluster.store to postgresql or redis to keep Inlay's data in your database. This application runs "
+                : "Set inlay.cluster.store to postgresql, mysql or redis to keep Inlay's data in your database. This application runs "
                         + place + ", and keeps " + String.join(" and ", data) + " in local files in "
                         + mapper.dataFolder()
                         + ", which other instances do not see and the next deployment can delete. If that folder is a volume, or"

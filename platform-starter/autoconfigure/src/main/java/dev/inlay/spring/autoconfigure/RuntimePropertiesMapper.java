@@ -212,7 +212,8 @@ final class RuntimePropertiesMapper {
         return properties.kubernetes().enabled()
                 ? "No state store is configured: the cluster has no Component '" + store + "' for app id '"
                         + runtime.app().appId() + "'. Create one, or correct its scopes. " + embedded
-                : "Set inlay.cluster.store to postgresql or redis, or configure inlay.components." + store + ".type."
+                : "Set inlay.cluster.store to postgresql, mysql or redis, or configure inlay.components." + store
+                        + ".type."
                         + " No state store is configured, and applications in other pods cannot be called. If a control"
                         + " plane should have configured this pod, check that the pod has the"
                         + " annotations dapr.io/enabled: \"true\" and inlay.dev/runtime: embedded and that the injector is"

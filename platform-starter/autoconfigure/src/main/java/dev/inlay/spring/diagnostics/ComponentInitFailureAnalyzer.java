@@ -5,6 +5,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.component.internal.ClusterDefaults;
 import dev.inlay.component.internal.LoginRefusedException;
 import dev.inlay.internal.sql.ForeignTableException;
+import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.PostgresProbes;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
 
     /** A SQLSTATE. */
     private static final String NO_RIGHT = "42501";
+
+    private static final int MYSQL_NO_RIGHT = 1142;
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, ComponentInitException failure) {
@@ -55,11 +58,17 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
             String state = NestedExceptionUtils.getMostSpecificCause(reason) instanceof SQLException sql
                     ? sql.getSQLState()
                     : null;
+            int code = NestedExceptionUtils.getMostSpecificCause(reason) instanceof SQLException sql
+                    ? sql.getErrorCode()
+                    : 0;
+            if (code == MYSQL_NO_RIGHT) {
+                return "Add Inlay's migration, classpath:db/inlay/mysql, to Flyway or Liquibase, and grant the rights on its tables (see docs/mysql.md).";
+            }
             if (NO_RIGHT.equals(state)) {
                 return "Add Inlay's migration, classpath:db/inlay/postgresql, to Flyway or Liquibase, and grant the rights on its tables (see docs/cluster.md)."
                         + "\nThe schema of the migration must be in the search path of the application's connections, as with spring.datasource.hikari.schema.";
             }
-            if (PostgresProbes.READ_ONLY.equals(state)) {
+            if (PostgresProbes.READ_ONLY.equals(state) || code == MySqlProbes.READ_ONLY) {
                 return "Connect to the primary. With a routing DataSource, make the primary its default target, or put @InlayDataSource on the primary's bean.";
             }
             // These components have neither initTimeout nor ignoreErrors for a user to set.

@@ -63,7 +63,8 @@ class InlayJobTransactionAutoConfiguration {
                 () -> databases.stream().flatMap(each -> each.all().stream()).toList(),
                 changes,
                 new TaskOutbox(outbox::getIfAvailable, settings(app, properties), changes, TimeSource.system()),
-                properties.cluster().store() == InlayProperties.Cluster.Store.POSTGRESQL
+                (properties.cluster().store() == InlayProperties.Cluster.Store.POSTGRESQL
+                                || properties.cluster().store() == InlayProperties.Cluster.Store.MYSQL)
                         && properties.cluster().member()));
     }
 

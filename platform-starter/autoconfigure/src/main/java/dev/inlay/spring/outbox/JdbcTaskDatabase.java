@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.sql.Sql;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import java.sql.Connection;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -21,9 +22,9 @@ record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc) implements Tas
 
     /** A pool that does not reveal the connection only causes more lookups. */
     @Override
-    public Mono<Object> postgresConnection() {
+    public Mono<Object> connectionTo(SqlProduct product) {
         return Mono.<Object>fromCallable(() -> jdbc.execute((Connection connection) ->
-                "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())
+                product.hasName(connection.getMetaData().getDatabaseProductName())
                         ? DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class)
                         : null));
     }

@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.sql.Sql;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.internal.sql.R2dbcSql;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.Wrapped;
@@ -14,12 +15,13 @@ record R2dbcTaskDatabase(R2dbcDatabase database, DatabaseClient client, Sql stat
         this(database, DatabaseClient.create(database.connections()), new R2dbcSql(database.connections()));
     }
 
+    /** The statements have the markers of PostgreSQL, so tasks for another database pass through the outbox. */
     @Override
-    public Mono<Object> postgresConnection() {
-        return client.inConnection(
-                connection -> "PostgreSQL".equals(connection.getMetadata().getDatabaseProductName())
-                        ? Mono.just(physical(connection))
-                        : Mono.empty());
+    public Mono<Object> connectionTo(SqlProduct product) {
+        return client.inConnection(connection -> product == SqlProduct.POSTGRESQL
+                        && product.hasName(connection.getMetadata().getDatabaseProductName())
+                ? Mono.just(physical(connection))
+                : Mono.empty());
     }
 
     private static Object physical(Connection connection) {

@@ -17,16 +17,16 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
 
     private final JobChanges changes;
     private final TaskOutbox outbox;
-    private final boolean hasJobsInPostgres;
+    private final boolean hasJobsInTable;
 
     TaskTransactions(
-            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInPostgres) {
+            Supplier<List<SqlDatabase>> databases, JobChanges changes, TaskOutbox outbox, boolean hasJobsInTable) {
 
         this.databases = new LateLookup<>(
                 () -> databases.get().stream().map(TaskTransactions::forTasks).toList());
         this.changes = changes;
         this.outbox = outbox;
-        this.hasJobsInPostgres = hasJobsInPostgres;
+        this.hasJobsInTable = hasJobsInTable;
     }
 
     private static TaskDatabase forTasks(SqlDatabase database) {
@@ -75,7 +75,7 @@ final class TaskTransactions implements TaskSink.Source, DatabaseService {
     @Override
     public Mono<Void> start() {
         return Mono.fromRunnable(() -> {
-            if (changes.expectsTasks() && !databases.get().isEmpty() && !hasJobsInPostgres) {
+            if (changes.expectsTasks() && !databases.get().isEmpty() && !hasJobsInTable) {
                 outbox.prepare();
             }
         });

@@ -43,7 +43,6 @@ final class ClaimStatements {
     private final ReplicaTable replicas;
     private final QueueFloors floors;
     private final String nextDue;
-    private final String claim;
     private final String claimed;
     private final String load;
     private final String park;
@@ -69,30 +68,23 @@ final class ClaimStatements {
         this.replicas = replicas;
         this.floors = floors;
         String jobs = scope.jobs();
-        // A replica learns only at its next renewal that it has been evicted. What it delivered until then would be
-        // returned by the others, and delivered again.
-        String ifRegistered =
-                " from " + jobs + " where exists (select 1 from " + scope.replicas() + " where id = ? and run = ?)";
+        JobDialect dialect = rows.dialect();
+        String inQueue = JobRows.ifInQueue(dialect);
         String inBatch = " in (?" + ", ?".repeat(LOAD_BATCH - 1) + ")";
-        // With a join, the planner may read the whole index.
-        String isDue = scope.isPostgres() ? "= any(array(select job_key from due))" : "in (select job_key from due)";
-        this.nextDue =
-                "select due_at from " + jobs + " where queue = ? and due_at between ? and ? order by due_at limit 1";
-        this.claim = "with due as materialized (select job_key" + ifRegistered
-                + " and queue = ? and due_at between ? and ? order by due_at limit ?" + scope.skipLocked() + ") update "
-                + jobs
-                + " set queue = ? where job_key " + isDue + " returning " + JobRows.TRIGGER;
+        this.nextDue = "select due_at from " + dialect.byQueue()
+                + " where queue = ? and due_at between ? and ? order by due_at limit 1";
         this.claimed = "select " + JobRows.TRIGGER + " from " + jobs + " where queue = ?";
         // Not the data of a job that has replaced the claimed one: they can be much larger than expected.
-        this.load = "select job_key, generation, triggered, failures, data" + ifRegistered + JobRows.QUEUE_FILTER
-                + " and job_key" + inBatch + " and generation" + inBatch;
+        this.load = "select job_key, generation, triggered, failures, data from " + dialect.byKey()
+                + ReplicaTable.ifRegistered(scope) + dialect.queueFilter() + " and job_key" + inBatch
+                + " and generation" + inBatch;
         this.count = "select count(*) from " + jobs + " where queue = ?";
-        this.backlog = "select count(*), min(due_at) from (select due_at from " + jobs
+        this.backlog = "select count(*), min(due_at) from (select due_at from " + dialect.byQueue()
                 + " where queue = ? and due_at >= ? order by due_at limit ?) oldest";
-        this.park = "update " + jobs + " set queue = ?" + JobRows.IN_QUEUE;
-        this.end = "delete from " + jobs + JobRows.IN_QUEUE;
-        this.reschedule = "update " + jobs + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?"
-                + JobRows.IN_QUEUE;
+        this.park = "update " + jobs + " set queue = ?" + inQueue;
+        this.end = "delete from " + jobs + inQueue;
+        this.reschedule =
+                "update " + jobs + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?" + inQueue;
     }
 
     JobStore.Claimed claimDue(Session session, Instant now, int limit) throws SQLException {
@@ -123,10 +115,11 @@ final class ClaimStatements {
 
     private List<Trigger> claim(Session session, String queue, long latestDue, int limit) throws SQLException {
         Replica self = replicas.self();
-        return readable(
+        return rows
+                .dialect()
+                .claim(
                         session,
-                        claim,
-                        rows::trigger,
+                        ifReadable(rows::trigger),
                         scope.stored(self.id()),
                         self.run(),
                         scope.stored(queue),
@@ -135,6 +128,7 @@ final class ClaimStatements {
                         limit,
                         scope.stored(ReplicaTable.queueOf(self)))
                 .stream()
+                .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(trigger -> trigger.progress().due()))
                 .toList();
     }
@@ -187,10 +181,16 @@ final class ClaimStatements {
                 Objects.requireNonNullElse(JobRows.data(row), Any.getDefaultInstance()));
     }
 
-    /** Leaves out a row that cannot be read, so that it does not stop the other jobs. It stays claimed until this replica ends. */
     private <T> List<T> readable(Session session, String sql, Function<Row, T> read, Object... parameters)
             throws SQLException {
-        Function<Row, Optional<T>> ifReadable = row -> {
+        return session.query(sql, ifReadable(read), parameters).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Leaves out a row that cannot be read, so that it does not stop the other jobs. It stays claimed until this replica ends. */
+    private <T> Function<Row, Optional<T>> ifReadable(Function<Row, T> read) {
+        return row -> {
             try {
                 return Optional.of(read.apply(row));
             } catch (UncheckedIOException | IllegalArgumentException e) {
@@ -201,9 +201,6 @@ final class ClaimStatements {
                 return Optional.empty();
             }
         };
-        return session.query(sql, ifReadable, parameters).stream()
-                .flatMap(Optional::stream)
-                .toList();
     }
 
     JobStore.Backlog backlog(Session session, String target, int limit) throws SQLException {

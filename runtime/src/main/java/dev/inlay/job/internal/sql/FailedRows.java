@@ -31,14 +31,11 @@ public final class FailedRows {
     private final JobScope scope;
     private final JobRows rows;
     private final String isClaimed;
-    private final String copyOverAny;
-    private final String copyOverFailed;
     private final String count;
     private final String list;
     private final String first;
-    private final String retry;
-    private final String discard;
-    private final String trim;
+    private final String keptWithId;
+    private final String excess;
 
     /** A failed trigger, and its job without data. */
     public record Entry(FailedTrigger trigger, NamedJob job) {}
@@ -49,24 +46,17 @@ public final class FailedRows {
         String jobs = scope.jobs();
         String failed = JobRows.IN_RANGE + " and queue = 'failed'";
         String kept = failed + " and due_at > ?";
-        String keptWithId = kept + " and ? in ('" + ANY_ID + "', substr(job_key, length(job_key) - "
+        this.keptWithId = kept + " and ? in ('" + ANY_ID + "', substr(job_key, length(job_key) - "
                 + (FailedJobs.ID_LENGTH - 1) + "))";
-        this.isClaimed = "select 1 from " + jobs + JobRows.IN_QUEUE;
-        this.copyOverAny = "insert into " + jobs + " (" + JobRows.ALL
-                + ") select ?, ?, 0, failures + 1, 'failed', ?, tick_at, created_at, ?, data from " + jobs
-                + JobRows.IN_QUEUE + JobRows.OR_REPLACE;
-        this.copyOverFailed = copyOverAny + " where " + jobs + ".queue = 'failed'";
+        this.isClaimed = "select 1 from " + jobs + JobRows.ifInQueue(rows.dialect());
         this.count = "select count(*) from " + jobs + keptWithId;
         this.list = "select " + JobRows.TRIGGER + ", due_at, substr(data, 1, ?) as data_start from " + jobs + kept
                 + " order by due_at desc, job_key limit ?";
         this.first = "select job_key from " + jobs + failed + " order by job_key limit 1";
-        this.retry = "update " + jobs + " set queue = ?, failures = 0, due_at = ?" + keptWithId;
-        this.discard = "delete from " + jobs + keptWithId;
-        this.trim = "delete from " + jobs
-                + " where queue = 'failed' and job_key in (select job_key from (select job_key, due_at,"
+        this.excess = "select job_key from (select job_key, due_at,"
                 + " row_number() over newest as place, sum(" + JobRows.BYTES + ") over newest as total from " + jobs
                 + failed + " window newest as (order by due_at desc, job_key)) ranked"
-                + " where due_at <= ? or place > ? or (place > 1 and total > ?))";
+                + " where due_at <= ? or place > ? or (place > 1 and total > ?)";
     }
 
     /**
@@ -96,7 +86,7 @@ public final class FailedRows {
                 ThreadLocalRandom.current().nextLong(),
                 Micros.of(failed),
                 FailedJobs.definition(trigger, reason).toByteArray());
-        return session.update(JobKeys.isFailed(trigger.key()) ? copyOverAny : copyOverFailed, parameters) > 0;
+        return rows.dialect().copyAsFailed(session, JobKeys.isFailed(trigger.key()), parameters);
     }
 
     /** @param id null for all */
@@ -123,19 +113,29 @@ public final class FailedRows {
     /** @param id null for all */
     public int retry(Session session, String prefix, @Nullable String id, Instant now) throws SQLException {
         String queue = scope.stored(JobRows.SCHEDULED);
-        return Math.toIntExact(
-                session.update(retry, queue, Micros.of(now), from(prefix), to(prefix), expired(now), idOf(id)));
+        return Math.toIntExact(rows.dialect()
+                .update(
+                        session,
+                        "queue = ?, failures = 0, due_at = ?",
+                        List.of(queue, Micros.of(now)),
+                        keptWithId,
+                        from(prefix),
+                        to(prefix),
+                        expired(now),
+                        idOf(id)));
     }
 
     /** @param id null for all */
     public int discard(Session session, String prefix, @Nullable String id, Instant now) throws SQLException {
-        return Math.toIntExact(session.update(discard, from(prefix), to(prefix), expired(now), idOf(id)));
+        return Math.toIntExact(
+                rows.dialect().delete(session, keptWithId, from(prefix), to(prefix), expired(now), idOf(id)));
     }
 
     /** Deletes what is too old or too much, and returns how many. The newest stays, whatever its size. */
     int trim(Session session, String prefix, Retention retention, Instant now) throws SQLException {
-        return Math.toIntExact(
-                session.update(trim, from(prefix), to(prefix), expired(now), retention.count(), retention.bytes()));
+        return Math.toIntExact(rows.dialect()
+                .deleteFailed(
+                        session, excess, from(prefix), to(prefix), expired(now), retention.count(), retention.bytes()));
     }
 
     private String from(String prefix) {

@@ -30,9 +30,9 @@ final class JobReader {
         return enqueue(database.read(work));
     }
 
-    /** Executes a statement that must not share a transaction, in the place of a read. */
-    Mono<Long> updateAlone(Update update) {
-        return enqueue(database.run(0, update::execute));
+    /** Makes a change that must not share a transaction, in the place of a read. */
+    Mono<Long> updateAlone(Work<Long> change) {
+        return enqueue(database.run(0, change));
     }
 
     private <T> Mono<T> enqueue(Mono<T> call) {

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Converts jobs to rows of the table and back. Reading a damaged row throws {@link UncheckedIOException}. */
-record JobRows(JobScope scope) {
+record JobRows(JobScope scope, JobDialect dialect) {
 
     /** The queue of the jobs that any replica may claim when they are due. */
     static final String SCHEDULED = QueueNames.SCHEDULED;
@@ -31,18 +31,24 @@ record JobRows(JobScope scope) {
     /** With what each job needs apart from its content. */
     static final String BYTES = "200 + length(definition) + coalesce(length(data), 0)";
 
-    static final String OR_REPLACE =
-            " on conflict (job_key) do update set generation = excluded.generation, triggered ="
-                    + " excluded.triggered, failures = excluded.failures, queue = excluded.queue, due_at = excluded.due_at, tick_at ="
-                    + " excluded.tick_at, created_at = excluded.created_at, definition = excluded.definition, data = excluded.data";
+    /** The values of {@link #ALL} for a task that has not been triggered. */
+    static final String TASK_VALUES = "(?, ?, 0, 0, ?, ?, ?, ?, ?, ?)";
+
     static final String IN_RANGE = " where job_key >= ? and job_key < ?";
 
-    /** No index can serve it, so the planner uses the key. The index of the queues has a dead entry for each recent claim. */
-    static final String QUEUE_FILTER = " and queue || '' = ?";
+    JobRows(JobScope scope) {
+        this(scope, scope.dialect());
+    }
+
+    /** Begins a statement that takes the values of {@link #ALL}. */
+    static String insertInto(String table) {
+        return "insert into " + table + " (" + ALL + ")";
+    }
 
     /** Ends a statement whose parameters are made by {@link #inQueue}. */
-    static final String IN_QUEUE =
-            " where job_key = ? and generation = ? and triggered = ? and failures = ?" + QUEUE_FILTER;
+    static String ifInQueue(JobDialect dialect) {
+        return " where job_key = ? and generation = ? and triggered = ? and failures = ?" + dialect.queueFilter();
+    }
 
     /** Reads the columns of {@link #TRIGGER}. */
     Trigger trigger(Row row) {
@@ -100,8 +106,10 @@ record JobRows(JobScope scope) {
     @Nullable Object[] values(Trigger trigger, String queue, @Nullable Any data) {
         Progress progress = trigger.progress();
         long due = Micros.of(progress.due());
+        String key = scope.stored(trigger.key());
+        dialect.checkKey(key);
         return new @Nullable Object[] {
-            scope.stored(trigger.key()),
+            key,
             trigger.generation(),
             progress.triggered(),
             progress.failures(),
@@ -114,7 +122,7 @@ record JobRows(JobScope scope) {
         };
     }
 
-    /** The leading parameters of a statement, and then those of {@link #IN_QUEUE}. */
+    /** The leading parameters of a statement, and then those of {@link #ifInQueue}. */
     Object[] inQueue(Trigger trigger, String queue, Object... leading) {
         int index = leading.length;
         Object[] all = Arrays.copyOf(leading, index + 5);

@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.SqlProduct;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -8,24 +9,24 @@ import java.nio.charset.StandardCharsets;
  * The rows of one scheduler in the {@link JobTables}. Schedulers that share tables keep apart by a prefix of the keys of jobs, the names of
  * queues and the ids of replicas. So each statement must be limited by one of those, or by a range of them.
  *
- * @param isPostgres false for SQLite
  * @param jobs the name of the table of jobs. Like the next one it becomes a part of statements, so the caller must have checked it
  * @param replicas the name of the table of replicas
  * @param afterAllKeys follows the first character of every key and id
  */
-public record JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix, String afterAllKeys) {
+public record JobScope(SqlProduct product, String jobs, String replicas, String keyPrefix, String afterAllKeys) {
 
     private static final String LAST_OF_UNICODE = Character.toString(Character.MAX_CODE_POINT);
 
     /** In a database with Unicode. */
-    public JobScope(boolean isPostgres, String jobs, String replicas, String keyPrefix) {
-        this(isPostgres, jobs, replicas, keyPrefix, LAST_OF_UNICODE);
+    public JobScope(SqlProduct product, String jobs, String replicas, String keyPrefix) {
+        this(product, jobs, replicas, keyPrefix, LAST_OF_UNICODE);
     }
 
-    /** One application in the tables of a cluster on PostgreSQL. */
-    public static JobScope ofApplication(String tablePrefix, String namespace, String appId, boolean hasUnicode) {
+    /** One application in the tables of a cluster. */
+    public static JobScope ofApplication(
+            SqlProduct product, String tablePrefix, String namespace, String appId, boolean hasUnicode) {
         return new JobScope(
-                true,
+                product,
                 tablePrefix + "jobs",
                 tablePrefix + "scheduler_replicas",
                 encode(namespace) + "/" + encode(appId) + "/",
@@ -47,8 +48,12 @@ public record JobScope(boolean isPostgres, String jobs, String replicas, String 
         return row.require(column, String.class).substring(keyPrefix.length());
     }
 
-    /** Ends a query that locks its rows, and leaves out those of other transactions. SQLite has one writer at a time. */
-    String skipLocked() {
-        return isPostgres ? " for update skip locked" : "";
+    /** Whether several replicas can share the database. SQLite has one writer at a time. */
+    public boolean isShared() {
+        return product != SqlProduct.SQLITE;
+    }
+
+    JobDialect dialect() {
+        return product == SqlProduct.MYSQL ? new MySqlJobDialect(this) : new ConflictClauseDialect(this);
     }
 }

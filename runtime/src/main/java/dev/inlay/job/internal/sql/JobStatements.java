@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 /** The statements that store, read and delete jobs by their keys, in whichever queue they are. */
 public final class JobStatements {
@@ -35,19 +36,15 @@ public final class JobStatements {
     private final String list;
     private final String page;
     private final String delete;
-    private final String deleteAll;
 
     public JobStatements(JobScope scope) {
         this.scope = scope;
         this.rows = new JobRows(scope);
-        String insert = "insert into " + scope.jobs() + " (" + JobRows.ALL + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
         String withKey = " from " + scope.jobs() + " where job_key = ?";
         String inRange = " from " + scope.jobs() + JobRows.IN_RANGE;
-        this.create = insert + " on conflict (job_key) do nothing";
-        this.createUnlessVisible = "insert into " + scope.jobs() + " (" + JobRows.ALL
-                + ") select ?, ?, ?, ?, ?, ?, ?, ?, ?, ? where not exists (select 1" + withKey
-                + ") on conflict (job_key) do nothing";
-        this.replace = insert + JobRows.OR_REPLACE;
+        this.create = rows.dialect().insertIfAbsent();
+        this.createUnlessVisible = rows.dialect().insertUnlessVisible();
+        this.replace = rows.dialect().upsert();
         this.get = "select " + JobRows.JOB + withKey;
         this.getWithProgress = "select " + JobRows.TRIGGER + ", data" + withKey;
         this.find = "select " + JobRows.TRIGGER + ", queue, due_at" + withKey;
@@ -56,14 +53,13 @@ public final class JobStatements {
         this.page = "select " + JobRows.TRIGGER + " from " + scope.jobs()
                 + " where job_key > ? and job_key < ? order by job_key limit ?";
         this.delete = "delete" + withKey;
-        this.deleteAll = "delete" + inRange;
     }
 
     Update create(Trigger first, Supplier<String> queue, @Nullable Any data, boolean overwrite) {
         return new Update(overwrite ? replace : create, () -> rows.values(first, queue.get(), data));
     }
 
-    /** Keeps an existing job, and does not wait for a transaction that is changing that job, as {@code on conflict} alone would. */
+    /** Keeps an existing job, and does not wait for a transaction that is changing that job. */
     Update createWithoutWaiting(Trigger first, Supplier<String> queue, @Nullable Any data) {
         return new Update(createUnlessVisible, () -> Stream.concat(
                         Arrays.stream(rows.values(first, queue.get(), data)), Stream.of(scope.stored(first.key())))
@@ -126,8 +122,13 @@ public final class JobStatements {
         return new Update(delete, () -> new Object[] {scope.stored(key)});
     }
 
-    public Update deleteAll(String prefix) {
-        return new Update(deleteAll, () -> bounds(KeyRange.of(prefix)));
+    public long deleteAll(Session session, String prefix) throws SQLException {
+        return rows.dialect().delete(session, JobRows.IN_RANGE, bounds(KeyRange.of(prefix)));
+    }
+
+    Mono<Long> deleteAll(JobWriter writes, String prefix) {
+        KeyRange range = KeyRange.of(prefix);
+        return rows.dialect().deleteRange(writes, scope.stored(range.from()), scope.stored(range.to()));
     }
 
     private Object[] bounds(KeyRange range) {

@@ -17,6 +17,30 @@ public record JobTables(String text, String bytes) {
     public static final JobTables SQLITE = new JobTables("text", "blob");
     public static final JobTables POSTGRESQL = new JobTables("text collate \"C\"", "bytea");
 
+    /** Each statement commits, so each creates a whole table and can be repeated. Texts are bytes, which have no collation. */
+    public static List<String> createInMySql(String jobs, String replicas) {
+        return List.of("""
+                create table if not exists %s (
+                  id varbinary(3072) not null primary key,
+                  run bigint not null,
+                  address text character set utf8mb4 not null,
+                  renewals bigint not null
+                ) engine = InnoDB row_format = dynamic""".formatted(replicas), """
+                create table if not exists %s (
+                  job_key varbinary(3072) not null primary key,
+                  generation bigint not null,
+                  queue varbinary(3064) not null,
+                  due_at bigint not null,
+                  tick_at bigint not null,
+                  created_at bigint not null,
+                  triggered int not null,
+                  failures int not null,
+                  definition longblob not null,
+                  data longblob,
+                  index by_queue (queue, due_at)
+                ) engine = InnoDB row_format = dynamic""".formatted(jobs));
+    }
+
     /** The statements that create tables with these names, which may have a schema. */
     public List<String> create(String jobs, String replicas) {
         return List.of(

@@ -174,6 +174,10 @@ public final class JobWriter {
                 ? new long[] {session.update(sql, parameters.get(0))}
                 : session.batch(sql, parameters);
         for (int i = 0; i < changed.length; i++) {
+            if (changed[i] < 0) {
+                // Each operation is then repeated alone.
+                throw new SQLException("the driver does not count the rows of each statement in a batch");
+            }
             ((Operation<Long>) updates.get(i)).result = changed[i];
         }
     }

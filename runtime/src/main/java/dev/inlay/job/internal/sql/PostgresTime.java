@@ -1,6 +1,8 @@
 package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.Session;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import reactor.core.publisher.Mono;
@@ -11,9 +13,14 @@ public final class PostgresTime {
     private PostgresTime() {}
 
     public static Mono<Instant> of(Database database) {
-        return Mono.defer(() -> database.read(session -> session.query(
+        return database.read(PostgresTime::micros).map(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
+    }
+
+    /** Since 1970. */
+    public static long micros(Session session) throws SQLException {
+        return session.query(
                         "select (extract(epoch from clock_timestamp()) * 1000000)::bigint",
-                        row -> row.require(0, Long.class))))
-                .map(micros -> Instant.EPOCH.plus(micros.get(0), ChronoUnit.MICROS));
+                        row -> row.require(0, Long.class))
+                .get(0);
     }
 }

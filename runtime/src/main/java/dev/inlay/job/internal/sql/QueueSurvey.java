@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.internal.sql.VacuumSettings;
 import dev.inlay.internal.sql.VacuumWatch;
 import dev.inlay.job.internal.store.KeyRange;
@@ -95,7 +96,7 @@ final class QueueSurvey {
     /** The unclaimed queues that have jobs; that of the scheduled ones may be missing. To be called each second. */
     Mono<List<String>> poll() {
         Mono<List<String>> all = reads.read(session -> replicas.queues(session, UNCLAIMED));
-        if (!scope.isPostgres()) {
+        if (scope.product() != SqlProduct.POSTGRESQL) {
             return all;
         }
         return Mono.defer(this::applySettings).then(vacuum.check().hasElement()).flatMap(isHeldBack -> {
@@ -114,7 +115,7 @@ final class QueueSurvey {
         }
         hasSettings = true;
         return VacuumSettings.apply(
-                sql -> reads.updateAlone(new Update(sql, () -> new Object[0])), scope.jobs(), scope.replicas());
+                sql -> reads.updateAlone(session -> session.update(sql)), scope.jobs(), scope.replicas());
     }
 
     private List<String> survey(Session session) throws SQLException {

@@ -1,6 +1,5 @@
 package dev.inlay.job.internal.sql;
 
-import dev.inlay.internal.sql.PostgresProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
@@ -20,43 +19,39 @@ import java.util.concurrent.ThreadLocalRandom;
 final class ReplicaTable {
 
     private static final KeyRange CLAIMED = new KeyRange(QueueNames.CLAIMED, QueueNames.PARKED_FOR_METHOD);
-    private static final String WRITABLE_SERVER =
-            PostgresProbes.SERVER_RUN + " where (" + PostgresProbes.IS_WRITABLE + ")";
 
     private final JobScope scope;
-    private final String join;
+    private final JobDialect dialect;
     private final String renew;
     private final String all;
-    private final String evict;
     private final String leave;
     private final String returnJobs;
-    private final String queues;
 
     private volatile Replica self = new Replica("", 0, "", 0);
 
     /**
      * What one server has said.
      *
-     * @param server its {@linkplain PostgresProbes#SERVER_RUN run}; empty for SQLite
+     * @param server see {@link JobDialect#writableServer}
      */
     record Snapshot(String server, List<Replica> registered, List<String> abandoned) {}
 
     ReplicaTable(JobScope scope) {
         this.scope = scope;
         String table = scope.replicas();
-        String next = "select min(queue) from " + scope.jobs() + " where queue > ";
-        this.join = "insert into " + table + " (id, run, address, renewals) values (?, ?, ?, 0) on conflict (id)"
-                + " do update set run = excluded.run, address = excluded.address, renewals = 0";
+        this.dialect = scope.dialect();
         this.renew = "update " + table + " set renewals = renewals + 1 where id = ? and run = ?";
         this.all = "select id, run, address, renewals from " + table + " where id >= ? and id < ? order by id";
-        // A replica that is suspended in a transaction may hold its row, and must not hold up the renewals of this one.
-        this.evict = "delete from " + table + " where id in (select id from " + table
-                + " where id = ? and run = ? and renewals = ?" + scope.skipLocked() + ")";
         this.leave = "delete from " + table + " where id = ? and run = ?";
-        this.returnJobs = "update " + scope.jobs() + " set queue = ? where queue = ?";
-        this.queues = "with recursive queues(queue) as (" + next + "? and queue < ? union all select (" + next
-                + "queues.queue and queue < ?) from queues where queues.queue is not null)"
-                + " select queue from queues where queue is not null";
+        this.returnJobs = "update " + dialect.byQueue() + " set queue = ? where queue = ?";
+    }
+
+    /**
+     * A condition that takes the id and the run of a replica. A replica learns only at its next renewal that it has been evicted. What it
+     * delivered until then would be returned by the others, and delivered again.
+     */
+    static String ifRegistered(JobScope scope) {
+        return " where exists (select 1 from " + scope.replicas() + " where id = ? and run = ?)";
     }
 
     Replica self() {
@@ -75,7 +70,7 @@ final class ReplicaTable {
     /** Registers a new run as {@link #self}, and returns the jobs of abandoned queues. */
     Snapshot join(Session session, String id, String address) throws SQLException {
         Replica next = new Replica(id, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE), address, 0);
-        session.update(join, scope.stored(id), next.run(), address);
+        session.update(dialect.upsertReplica(), scope.stored(id), next.run(), address);
         Snapshot found = returnAbandoned(session);
         self = next;
         return found;
@@ -94,7 +89,8 @@ final class ReplicaTable {
 
     /** Locks no job, and waits for no lock. */
     Snapshot evict(Session session, Replica replica) throws SQLException {
-        session.update(evict, scope.stored(replica.id()), replica.run(), replica.renewals());
+        // A replica that is suspended in a transaction may hold its row, and must not hold up the renewals of this one.
+        dialect.evict(session, scope.stored(replica.id()), replica.run(), replica.renewals());
         return snapshot(session);
     }
 
@@ -130,25 +126,14 @@ final class ReplicaTable {
     }
 
     private Snapshot snapshot(Session session, Work<List<String>> claimedQueues) throws SQLException {
-        String server = writableServer(session);
+        // A single replica without due jobs writes nothing, and would not notice a read-only server.
+        String server = dialect.writableServer(session);
         // In this order: a replica that registers and claims jobs between the two statements keeps them.
         List<String> abandoned = new ArrayList<>(Objects.requireNonNull(claimedQueues.run(session)));
         List<Replica> registered =
                 session.query(all, this::replica, scope.stored(""), scope.stored(scope.afterAllKeys()));
         registered.forEach(replica -> abandoned.remove(queueOf(replica)));
         return new Snapshot(server, registered, abandoned);
-    }
-
-    /** Fails on a read-only server, which a single replica without due jobs would not notice: it writes nothing. */
-    private String writableServer(Session session) throws SQLException {
-        if (!scope.isPostgres()) {
-            return "";
-        }
-        String run = session.queryFirst(WRITABLE_SERVER, row -> row.require(0, String.class));
-        if (run == null) {
-            throw new SQLException(PostgresProbes.READ_ONLY_REASON, PostgresProbes.READ_ONLY);
-        }
-        return run;
     }
 
     private Replica replica(Row row) {
@@ -161,7 +146,8 @@ final class ReplicaTable {
 
     /** The queues of a range that contain jobs. Reads one row of the index for each. */
     List<String> queues(Session session, KeyRange range) throws SQLException {
-        String to = scope.stored(range.to());
-        return session.query(queues, row -> scope.key(row, "queue"), scope.stored(range.from()), to, to);
+        return dialect.queues(session, scope.stored(range.from()), scope.stored(range.to())).stream()
+                .map(queue -> queue.substring(scope.keyPrefix().length()))
+                .toList();
     }
 }

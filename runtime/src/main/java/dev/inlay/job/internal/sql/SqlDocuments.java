@@ -1,6 +1,7 @@
 package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.KeyRange;
 import dev.inlay.job.internal.trigger.Micros;
@@ -13,8 +14,10 @@ import reactor.core.publisher.Mono;
 /**
  * Documents as rows of the table of jobs, so that they need no migration, which a database user may have no right to make. Their keys
  * follow those of all jobs, where no release looks for one. Their queue is {@code document}, and {@code due_at} is their expiry.
+ *
+ * <p>Replicas write the same documents, so their shared transactions could deadlock. Only SQLite, which has one writer, uses these.
  */
-record SqlDocuments(JobScope scope, JobWriter writes, JobReader reads) implements DocumentStore {
+record SqlDocuments(JobScope scope, JobDialect dialect, JobWriter writes, JobReader reads) implements DocumentStore {
 
     private static final String QUEUE = "document";
 
@@ -39,16 +42,16 @@ record SqlDocuments(JobScope scope, JobWriter writes, JobReader reads) implement
     public Mono<Boolean> write(String key, @Nullable String expected, String content, Instant expiry) {
         byte[] data = content.getBytes(StandardCharsets.UTF_8);
         Update update = expected == null || expected.isEmpty()
-                ? new Update(
-                        "insert into " + scope.jobs() + " (" + JobRows.ALL + ") values (?, 0, 0, 0, ?, ?, 0, 0, ?, ?)"
-                                + (expected == null ? JobRows.OR_REPLACE : " on conflict (job_key) do nothing"),
-                        () -> new Object[] {stored(key), scope.stored(QUEUE), Micros.of(expiry), new byte[0], data})
+                ? new Update(expected == null ? dialect.upsert() : dialect.insertIfAbsent(), () -> new Object[] {
+                    stored(key), 0L, 0, 0, scope.stored(QUEUE), Micros.of(expiry), 0L, 0L, new byte[0], data
+                })
                 : new Update(
                         "update " + scope.jobs() + " set data = ?, due_at = ? where job_key = ? and data = ?",
                         () -> new Object[] {
                             data, Micros.of(expiry), stored(key), expected.getBytes(StandardCharsets.UTF_8)
                         });
-        return execute(update, data.length).map(changed -> changed > 0);
+        return (scope.isShared() ? reads.updateAlone(update::execute) : writes.update(update, data.length))
+                .map(changed -> changed > 0);
     }
 
     @Override
@@ -62,12 +65,7 @@ record SqlDocuments(JobScope scope, JobWriter writes, JobReader reads) implement
     }
 
     private Mono<Void> delete(String condition, Object... parameters) {
-        return execute(new Update("delete from " + scope.jobs() + condition, () -> parameters), 0)
-                .then();
-    }
-
-    /** Replicas write the same documents, so their shared transactions could deadlock. SQLite has one writer. */
-    private Mono<Long> execute(Update update, long bytes) {
-        return scope.isPostgres() ? reads.updateAlone(update) : writes.update(update, bytes);
+        Work<Long> delete = session -> dialect.delete(session, condition, parameters);
+        return (scope.isShared() ? reads.updateAlone(delete) : writes.transaction(delete)).then();
     }
 }

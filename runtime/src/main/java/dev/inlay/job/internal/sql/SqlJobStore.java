@@ -84,7 +84,7 @@ public class SqlJobStore implements JobStore {
         this.database = database;
         this.renewals = renewals;
         this.writes = new JobWriter(database);
-        this.newJobs = scope.isPostgres() ? new JobWriter(database) : writes;
+        this.newJobs = scope.isShared() ? new JobWriter(database) : writes;
         this.reads = new JobReader(database);
         this.loads = loadsApart ? new JobReader(database) : reads;
         this.jobs = new JobStatements(scope);
@@ -97,14 +97,14 @@ public class SqlJobStore implements JobStore {
         this.inserts = new TaskInserts(scope, reads, staged, floors);
     }
 
-    /** Only for PostgreSQL. */
+    /** Only for a shared database. */
     public TaskInserts taskInserts() {
         return inserts;
     }
 
     /** Whether several replicas can share the database. */
     public boolean isShared() {
-        return scope.isPostgres();
+        return scope.isShared();
     }
 
     @Override
@@ -181,7 +181,7 @@ public class SqlJobStore implements JobStore {
         Mono<Long> changed;
         if (!overwrite && hasUniqueName(first)) {
             changed = newJobs.update(create, bytes);
-        } else if (scope.isPostgres() && isDue && JobKeys.isMethodTarget(first.target())) {
+        } else if (scope.isShared() && isDue && JobKeys.isMethodTarget(first.target())) {
             // A job that is due at once seldom replaces another one.
             changed = newJobs.update(jobs.createWithoutWaiting(first, queue, data), bytes)
                     .flatMap(inserted -> inserted > 0 ? Mono.just(inserted) : writes.update(create, bytes));
@@ -230,7 +230,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public DocumentStore documents() {
-        return new SqlDocuments(scope, writes, reads);
+        return new SqlDocuments(scope, scope.dialect(), writes, reads);
     }
 
     @Override
@@ -250,7 +250,7 @@ public class SqlJobStore implements JobStore {
 
     @Override
     public Mono<Void> deleteAll(String prefix) {
-        return writes.update(jobs.deleteAll(prefix)).then();
+        return jobs.deleteAll(writes, prefix).then();
     }
 
     @Override

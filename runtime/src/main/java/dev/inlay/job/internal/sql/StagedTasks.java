@@ -24,21 +24,13 @@ final class StagedTasks {
 
     private static final Logger LOG = LoggerFactory.getLogger(StagedTasks.class);
 
-    private static final int BATCH = 500;
-    private static final int SUFFIX_LENGTH = 17;
-
-    private static final String PROMOTE = """
-            with batch as materialized (select * from %1$s where queue = ? and due_at >= ? order by due_at limit %3$s for update skip locked),
-            promoted as (
-              insert into %1$s (%2$s)
-              select left(job_key, -%4$s), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data
-              from batch order by 1, created_at on conflict (job_key) do nothing)
-            delete from %1$s where job_key = any(array(select job_key from batch))""";
+    static final int BATCH = 500;
+    static final int SUFFIX_LENGTH = 17;
 
     private final JobScope scope;
     private final JobWriter writes;
     private final QueueFloors floors;
-    private final String promote;
+    private final JobDialect dialect;
     private final Set<String> recovering = ConcurrentHashMap.newKeySet();
     private final Map<String, Promotion> waiting = new ConcurrentHashMap<>();
     private final Set<Promotion> running = ConcurrentHashMap.newKeySet();
@@ -47,7 +39,7 @@ final class StagedTasks {
         this.scope = scope;
         this.writes = writes;
         this.floors = floors;
-        this.promote = PROMOTE.formatted(scope.jobs(), JobRows.ALL, BATCH, SUFFIX_LENGTH);
+        this.dialect = scope.dialect();
     }
 
     static String keyOf(Trigger task) {
@@ -71,13 +63,12 @@ final class StagedTasks {
         private volatile long floor = QueueFloors.NONE;
 
         Promotion(String queue) {
-            Update batch = new Update(promote, () -> {
+            Mono<Long> batch = dialect.promote(writes, () -> {
                 waiting.remove(queue, this);
                 floor = floors.of(QUEUE + queue);
                 return new Object[] {scope.stored(QUEUE + queue), floor, scope.stored(queue)};
             });
-            this.end = writes.update(batch)
-                    .doOnTerminate(() -> floors.lower(queue, floor))
+            this.end = batch.doOnTerminate(() -> floors.lower(queue, floor))
                     .repeat()
                     .takeUntil(moved -> moved < BATCH)
                     .then()

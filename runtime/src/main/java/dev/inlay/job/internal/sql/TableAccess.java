@@ -1,6 +1,9 @@
 package dev.inlay.job.internal.sql;
 
+import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Sql;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.job.internal.TaskTable;
 import java.util.Collections;
 import java.util.Map;
@@ -15,13 +18,18 @@ import reactor.core.publisher.Mono;
  */
 final class TableAccess {
 
-    private static final String QUERY = """
+    private static final String IN_POSTGRES = """
             select c.oid::bigint, d.oid::bigint, format('%I.%I', n.nspname, c.relname),
               extract(epoch from pg_postmaster_start_time())::text
             from pg_class c join pg_namespace n on n.oid = c.relnamespace, pg_database d
             where d.datname = current_database() and has_schema_privilege(n.oid, 'usage')
               and has_table_privilege(c.oid, 'insert') and c.oid =""";
 
+    /** The tables have no ids, and the rights on them cannot be asked for: the user of the same database is taken to have them. */
+    private static final String IN_MYSQL = "select 0, 0, concat('`', replace(database(), '`', '``'), '`.', ?), "
+            + MySqlProbes.SERVER_RUN + " from dual where database() is not null";
+
+    private final JobScope scope;
     private final Mono<Place> own;
     private final Map<Object, Optional<String>> names = Collections.synchronizedMap(new WeakHashMap<>());
     private volatile @Nullable Place known;
@@ -39,7 +47,9 @@ final class TableAccess {
     }
 
     TableAccess(JobScope scope, JobReader reads) {
-        this.own = reads.<Place>read(session -> session.queryFirst(QUERY + " to_regclass(?)", Place::of, scope.jobs()));
+        this.scope = scope;
+        String query = scope.product() == SqlProduct.MYSQL ? IN_MYSQL : IN_POSTGRES + " to_regclass(?)";
+        this.own = reads.<Place>read(session -> session.queryFirst(query, Place::of, scope.jobs()));
     }
 
     /** Behind a pooler, the first transactions could take all connections while each waits for this one. */
@@ -49,7 +59,7 @@ final class TableAccess {
 
     /** The name of the table for the caller's statements; empty if they do not reach it. */
     Mono<String> nameFor(TaskTable.Caller caller) {
-        return caller.postgresConnection()
+        return caller.connectionTo(scope.product())
                 .flatMap(connection -> Mono.fromSupplier(() -> names.get(connection))
                         .switchIfEmpty(Mono.defer(
                                 () -> lookUp(caller).singleOptional().doOnNext(name -> names.put(connection, name)))))
@@ -60,10 +70,15 @@ final class TableAccess {
         Mono<Place> current = caller.await(own).doOnNext(place -> known = place);
         return Mono.justOrEmpty(known)
                 .switchIfEmpty(current)
-                .flatMap(store -> caller.statements()
-                        .queryFirst(QUERY + " ?::bigint::oid", Place::of, store.table())
+                .flatMap(store -> placeOf(caller.statements(), store)
                         // The server may have restarted or failed over since the store was asked.
                         .filterWhen(found -> found.equals(store) ? Mono.just(true) : current.map(found::equals)))
                 .map(Place::name);
+    }
+
+    private Mono<Place> placeOf(Sql caller, Place store) {
+        return scope.product() == SqlProduct.MYSQL
+                ? caller.queryFirst(IN_MYSQL, Place::of, scope.jobs())
+                : caller.queryFirst(IN_POSTGRES + " ?::bigint::oid", Place::of, store.table());
     }
 }

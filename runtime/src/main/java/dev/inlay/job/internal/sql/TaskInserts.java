@@ -15,18 +15,11 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import reactor.core.publisher.Mono;
 
-/** Inserts tasks into the table of jobs on PostgreSQL, with one statement in a transaction of the application. Thread-safe. */
+/** Inserts tasks into the table of jobs, with one statement in a transaction of the application. Thread-safe. */
 public final class TaskInserts {
 
-    private static final String ROWS = """
-             select job_key, generation, 0, 0, queue, due_at, tick_at, created_at, definition, data
-            from unnest(?::text[], ?::bigint[], ?::text[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[], ?::bytea[])
-              as task (job_key, generation, queue, due_at, tick_at, created_at, definition, data)""";
-
-    /** Cheaper for the driver and the planner than arrays. */
-    private static final String ONE_ROW = " values (?, ?, 0, 0, ?, ?, ?, ?, ?, ?)";
-
     private final JobScope scope;
+    private final JobDialect dialect;
     private final TableAccess access;
     private final StagedTasks staged;
     private final QueueFloors floors;
@@ -48,6 +41,7 @@ public final class TaskInserts {
 
     TaskInserts(JobScope scope, JobReader reads, StagedTasks staged, QueueFloors floors) {
         this.scope = scope;
+        this.dialect = scope.dialect();
         this.access = new TableAccess(scope, reads);
         this.staged = staged;
         this.floors = floors;
@@ -61,10 +55,10 @@ public final class TaskInserts {
     public Mono<Runnable> insert(TaskTable.Caller caller, List<NewTask> tasks, BiConsumer<String, Instant> wake) {
         return access.nameFor(caller)
                 .flatMap(table -> {
-                    String insert = "insert into " + table + " (" + JobRows.ALL + ")";
-                    return tasks.size() == 1
-                            ? caller.statements().update(insert + ONE_ROW, row(tasks.get(0)))
-                            : caller.statements().update(insert + ROWS, columns(tasks));
+                    Update insert = dialect.insertTasks(
+                            table, tasks.stream().map(this::row).toList());
+                    return caller.statements()
+                            .update(insert.sql(), insert.parameters().get());
                 })
                 .map(inserted -> afterCommit(tasks, wake));
     }
@@ -79,6 +73,7 @@ public final class TaskInserts {
         Destination to = task.destination();
         long due = Micros.of(first.progress().due());
         long created = Micros.of(first.progress().created());
+        dialect.checkKey(scope.stored(first.key()));
         return new Object[] {
             scope.stored(to.isStaged() ? StagedTasks.keyOf(first) : first.key()),
             first.generation(),
@@ -89,27 +84,6 @@ public final class TaskInserts {
             first.job().toByteArray(),
             task.data().toByteArray()
         };
-    }
-
-    private Object[] columns(List<NewTask> tasks) {
-        int size = tasks.size();
-        Object[][] columns = {
-            new String[size],
-            new Long[size],
-            new String[size],
-            new Long[size],
-            new Long[size],
-            new Long[size],
-            new byte[size][],
-            new byte[size][]
-        };
-        for (int index = 0; index < size; index++) {
-            Object[] row = row(tasks.get(index));
-            for (int column = 0; column < row.length; column++) {
-                columns[column][index] = row[column];
-            }
-        }
-        return columns;
     }
 
     /** The result does not refer to the tasks, so a transaction of any size needs little memory. */

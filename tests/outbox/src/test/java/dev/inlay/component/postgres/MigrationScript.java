@@ -71,9 +71,9 @@ public final class MigrationScript {
 
     public static String of(List<SqlFormat> ofStarter, List<Setting> settings) {
         List<SqlFormat> formats = new ArrayList<>(List.of(
-                PostgresClusterStore.format("inlay_cluster_"),
+                new PostgresMembers("inlay_cluster_").format(),
                 Schema.withPrefix("inlay_").format(),
-                PostgresLockStore.format("inlay_locks")));
+                new PostgresLocks("inlay_locks").format()));
         formats.addAll(ofStarter);
         String columns = Stream.concat(formatsOf(PREFIXED).stream(), formats.stream())
                 .flatMap(format -> TableDefinition.allOf(format.statementsAfter(0)).stream())

@@ -328,7 +328,7 @@ class DefaultStoreTests {
         });
         assertThat(output)
                 .contains(
-                        "Set inlay.cluster.store to postgresql or redis, or configure",
+                        "Set inlay.cluster.store to postgresql, mysql or redis, or configure",
                         "No state store is configured",
                         "dapr.io/enabled: \"true\"",
                         "inlay.dev/runtime",

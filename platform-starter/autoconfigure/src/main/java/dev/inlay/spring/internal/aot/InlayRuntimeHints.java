@@ -22,6 +22,7 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
     private static final List<String> RESOURCES = List.of(
             "META-INF/inlay/*",
             "META-INF/services/dev.inlay.*",
+            "db/inlay/mysql/*.sql",
             "db/inlay/postgresql/*.sql",
             "dev/inlay/component/*.txt",
             "dev/inlay/component/postgres/*.sql",
@@ -33,12 +34,13 @@ final class InlayRuntimeHints implements RuntimeHintsRegistrar {
         addProviders(ComponentFactory.class, hints, classes);
         addProviders(ComponentFactorySource.class, hints, classes);
         for (String name : List.of(
-                "PostgresClusterStoreFactory", "internal.PostgresSocketFactory", "internal.PostgresTlsFactory")) {
+                "mysql.MySqlClusterStoreFactory",
+                "postgres.PostgresClusterStoreFactory",
+                "postgres.internal.PostgresSocketFactory",
+                "postgres.internal.PostgresTlsFactory")) {
             hints.reflection()
                     .registerTypeIfPresent(
-                            classes,
-                            "dev.inlay.component.postgres." + name,
-                            MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
+                            classes, "dev.inlay.component." + name, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
         }
         hints.reflection()
                 .registerTypeIfPresent(classes, "org.sqlite.SQLiteJDBCLoader", MemberCategory.INVOKE_PUBLIC_METHODS);

@@ -4,7 +4,9 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.ConnectionSource.Login;
 import dev.inlay.internal.sql.JdbcUrl;
+import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.SqlProduct;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +30,8 @@ import org.springframework.util.ClassUtils;
 final class BeanSource implements ConnectionSource {
 
     static final String PHYSICAL_CONNECTION = "org.postgresql.core.BaseConnection";
+    static final String MYSQL_CONNECTION = "com.mysql.cj.jdbc.JdbcConnection";
+    static final String MARIADB_CONNECTION = "org.mariadb.jdbc.Connection";
 
     private static final Logger LOG = LoggerFactory.getLogger(BeanSource.class);
 
@@ -40,19 +45,24 @@ final class BeanSource implements ConnectionSource {
     private static final String SEARCH_PATH =
             "select format('select set_config(%L, %L, false)', 'search_path', current_setting('search_path')) where current_schema() is not null or ?";
 
+    private static final String MYSQL_DATABASE =
+            "select concat('use `', replace(database(), '`', '``'), '`') from dual where database() is not null";
+
     private final String name;
+    private final SqlProduct product;
     private final Supplier<@Nullable DataSource> dataSource;
     private final @Nullable Login initial;
     private final String url;
 
-    /** Sets the search path that a decorator gives the application's connections; empty for none, null until it is known. */
+    /** Sets the search path or database that a decorator gives the application's connections; empty for none, null until it is known. */
     private volatile @Nullable String ofDecorator;
 
     private volatile boolean isKnownAsUnpooled;
     private volatile boolean isSchemaKnown = true;
     private volatile boolean followsMissingSchema = true;
 
-    BeanSource(String name, Supplier<@Nullable DataSource> dataSource) {
+    BeanSource(String name, SqlProduct product, Supplier<@Nullable DataSource> dataSource) {
+        this.product = product;
         this.name = name;
         this.dataSource = dataSource;
         DataSource inner = DataSourceWrappers.innermost(current());
@@ -68,9 +78,10 @@ final class BeanSource implements ConnectionSource {
         return name;
     }
 
-    boolean mayBePostgres() {
+    /** Whether it may lead to the wanted kind of database. */
+    boolean mayFit() {
         // The driver of AWS Secrets Manager takes the name of a secret instead.
-        return !url.startsWith("jdbc") || url.split("[/?;]", 2)[0].contains(":postgresql");
+        return !url.startsWith("jdbc") || product.hasUrl(url);
     }
 
     /** Whether it certainly logs in to that database as that user, and can do so outside its pool. */
@@ -174,8 +185,12 @@ final class BeanSource implements ConnectionSource {
 
     private String searchPathOf(DataSource bean) throws SQLException {
         try (Session session = new Session(bean.getConnection())) {
+            Function<Row, String> text = row -> row.require(0, String.class);
             return String.join(
-                    "", session.query(SEARCH_PATH, row -> row.require(0, String.class), followsMissingSchema));
+                    "",
+                    product == SqlProduct.MYSQL
+                            ? session.query(MYSQL_DATABASE, text)
+                            : session.query(SEARCH_PATH, text, followsMissingSchema));
         } catch (SQLException | RuntimeException e) {
             // The schema must not depend on whether the database was available.
             if (e instanceof SQLException sql
@@ -194,11 +209,11 @@ final class BeanSource implements ConnectionSource {
         if (!isKnownAsUnpooled) {
             Connection physical;
             try (Connection probe = bean.getConnection()) {
-                String product = probe.getMetaData().getDatabaseProductName();
-                if (!product.equals("PostgreSQL")) {
-                    throw unfit("leads to " + product + ", so the application has no PostgreSQL");
+                String found = probe.getMetaData().getDatabaseProductName();
+                if (!product.hasName(found)) {
+                    throw unfit("leads to " + found + ", so the application has no " + product.displayName());
                 }
-                physical = (Connection) probe.unwrap(ClassUtils.resolveClassName(PHYSICAL_CONNECTION, null));
+                physical = (Connection) probe.unwrap(ClassUtils.resolveClassName(physicalType(probe), null));
             }
             if (!physical.isClosed()) {
                 throw unfit("is a pool whose settings Inlay cannot read, a "
@@ -209,9 +224,17 @@ final class BeanSource implements ConnectionSource {
         return bean.getConnection();
     }
 
+    private String physicalType(Connection connection) throws SQLException {
+        if (product != SqlProduct.MYSQL) {
+            return PHYSICAL_CONNECTION;
+        }
+        return connection.getMetaData().getDriverName().contains("MariaDB") ? MARIADB_CONNECTION : MYSQL_CONNECTION;
+    }
+
     private InvalidComponentException unfit(String problem) {
         return new InvalidComponentException(
-                "the DataSource '" + name + "' " + problem
-                        + " (cure: put @InlayDataSource on a DataSource bean for PostgreSQL that has no pool, or that of HikariCP, Tomcat or DBCP; or set the metadata field 'connectionString')");
+                "the DataSource '" + name + "' " + problem + " (cure: put @InlayDataSource on a DataSource bean for "
+                        + product.displayName()
+                        + " that has no pool, or that of HikariCP, Tomcat or DBCP; or set the metadata field 'connectionString')");
     }
 }

@@ -3,6 +3,7 @@ package dev.inlay.spring.internal.datasource;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.sql.ConnectionSource;
+import dev.inlay.internal.sql.SqlProduct;
 import dev.inlay.spring.InlayDataSource;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,6 +33,8 @@ public final class DataSourceBeans {
             LoginReader.TOMCAT,
             LoginReader.DBCP,
             BeanSource.PHYSICAL_CONNECTION,
+            BeanSource.MYSQL_CONNECTION,
+            BeanSource.MARIADB_CONNECTION,
             "com.zaxxer.hikari.HikariConfig",
             "com.zaxxer.hikari.HikariCredentialsProvider",
             "org.postgresql.ds.PGSimpleDataSource");
@@ -41,11 +44,14 @@ public final class DataSourceBeans {
             "(cure: put @InlayDataSource on the one DataSource bean whose database Inlay is to use)";
 
     private final ApplicationContext context;
+    private final SqlProduct product;
 
     /** The primary one is first. */
     private final List<String> names;
 
-    public DataSourceBeans(ApplicationContext context) {
+    /** @param product the kind of database that is wanted */
+    public DataSourceBeans(ApplicationContext context, SqlProduct product) {
+        this.product = product;
         this.context = context;
         this.names = Arrays.stream(
                         BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, DataSource.class, false, false))
@@ -74,28 +80,28 @@ public final class DataSourceBeans {
     public @Nullable ConnectionSource qualified() {
         BeanSource source = single(
                 names.stream().filter(this::isQualified).map(this::defaultOf).toList());
-        if (source != null && !source.mayBePostgres()) {
+        if (source != null && !source.mayFit()) {
             throw new InvalidComponentException("the DataSource '" + source.name()
-                    + "' has @InlayDataSource, but its URL is not one of PostgreSQL " + CURE);
+                    + "' has @InlayDataSource, but its URL is not one of " + product.displayName() + " " + CURE);
         }
         return source == null ? null : source.prepared();
     }
 
     /**
-     * The primary one if it is of PostgreSQL, or else the only such one; null if there is none.
+     * The primary one if it is of the wanted kind, or else the only such one; null if there is none.
      *
      * @throws InvalidComponentException if there are several
      */
-    public @Nullable ConnectionSource ofPostgres() {
-        BeanSource source = single(postgresAmong(names.stream().filter(this::isPrimary)));
+    public @Nullable ConnectionSource primaryOrOnly() {
+        BeanSource source = single(fittingAmong(names.stream().filter(this::isPrimary)));
         if (source == null) {
-            source = single(postgresAmong(names.stream()));
+            source = single(fittingAmong(names.stream()));
         }
         return source == null ? null : source.prepared();
     }
 
-    private List<BeanSource> postgresAmong(Stream<String> beans) {
-        return beans.map(this::defaultOf).filter(BeanSource::mayBePostgres).toList();
+    private List<BeanSource> fittingAmong(Stream<String> beans) {
+        return beans.map(this::defaultOf).filter(BeanSource::mayFit).toList();
     }
 
     private static @Nullable BeanSource single(List<BeanSource> sources) {
@@ -108,7 +114,7 @@ public final class DataSourceBeans {
 
     private BeanSource defaultOf(String name) {
         try {
-            return new BeanSource(name, targetsOf(name).get(0));
+            return new BeanSource(name, product, targetsOf(name).get(0));
         } catch (BeansException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -141,7 +147,7 @@ public final class DataSourceBeans {
         return names.stream().flatMap(name -> ifReadable(name, () -> targetsOf(name))
                 .flatMap(List::stream)
                 .limit(targetsOfEachBean)
-                .flatMap(target -> ifReadable(name, () -> new BeanSource(name, target))));
+                .flatMap(target -> ifReadable(name, () -> new BeanSource(name, product, target))));
     }
 
     /** A bean may depend on the runtime, and a router on a tenant. */

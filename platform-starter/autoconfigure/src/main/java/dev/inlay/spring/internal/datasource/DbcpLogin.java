@@ -28,6 +28,6 @@ final class DbcpLogin {
         for (String statement : pool.getConnectionInitSqls()) {
             login = login.then(statement);
         }
-        return login.inSchema(pool.getDefaultSchema());
+        return login.inCatalog(pool.getDefaultCatalog()).inSchema(pool.getDefaultSchema());
     }
 }

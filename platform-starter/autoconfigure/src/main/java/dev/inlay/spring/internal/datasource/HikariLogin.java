@@ -26,7 +26,9 @@ final class HikariLogin {
         Login login = credentials == null
                 ? of(pool, pool.getUsername(), pool.getPassword())
                 : of(pool, ((Credentials) credentials).getUsername(), ((Credentials) credentials).getPassword());
-        return login == null ? null : login.inSchema(pool.getSchema()).then(pool.getConnectionInitSql());
+        return login == null
+                ? null
+                : login.inCatalog(pool.getCatalog()).inSchema(pool.getSchema()).then(pool.getConnectionInitSql());
     }
 
     private static @Nullable Login of(HikariDataSource pool, @Nullable String user, @Nullable String password) {

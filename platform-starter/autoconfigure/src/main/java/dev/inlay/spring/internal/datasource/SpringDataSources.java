@@ -30,7 +30,7 @@ final class SpringDataSources {
         Login login = source instanceof SimpleDriverDataSource simple && simple.getDriver() != null
                 ? LoginReader.ofDriver(simple.getDriver(), plain.getUrl(), properties)
                 : LoginReader.ofDriver((String) null, plain.getUrl(), properties);
-        return login.inSchema(plain.getSchema());
+        return login.inCatalog(plain.getCatalog()).inSchema(plain.getSchema());
     }
 
     /** Null unless it delegates. One that adds credentials is returned itself, since its target could not log in. */

@@ -16,6 +16,7 @@ final class TomcatLogin {
         String password = pool.getPassword();
         if (pool.getDataSource() instanceof DataSource inner) {
             return LoginReader.ofUnpooled(inner, password == null ? null : pool.getUsername(), password)
+                    .inCatalog(pool.getDefaultCatalog())
                     .then(pool.getInitSQL());
         }
         return pool.getDataSource() != null || pool.getUrl() == null
@@ -24,6 +25,7 @@ final class TomcatLogin {
                                 pool.getDriverClassName(),
                                 pool.getUrl(),
                                 LoginReader.properties(pool.getDbProperties(), pool.getUsername(), password))
+                        .inCatalog(pool.getDefaultCatalog())
                         .then(pool.getInitSQL());
     }
 }

@@ -1,6 +1,8 @@
 package dev.inlay.spring.internal.transaction;
 
 import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.internal.sql.Work;
 import dev.inlay.spring.internal.sql.JdbcSql;
 import dev.inlay.spring.outbox.JdbcDatabase;
 import dev.inlay.state.internal.SqlTransaction;
@@ -50,6 +52,11 @@ final class BlockingJdbcTransaction extends JdbcSql implements SqlTransaction {
         return Arrays.stream(parameters)
                 .map(value -> value == null ? JDBCType.VARCHAR : value)
                 .toArray();
+    }
+
+    @Override
+    public <T> Mono<T> withSession(Work<T> work) {
+        return Mono.fromCallable(() -> execute(connection -> work.run(new Session(connection))));
     }
 
     @Override

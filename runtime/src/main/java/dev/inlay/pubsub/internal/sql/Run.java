@@ -1,4 +1,4 @@
-package dev.inlay.component.postgres;
+package dev.inlay.pubsub.internal.sql;
 
 import dev.inlay.pubsub.BrokerMessage;
 import java.util.List;
@@ -11,13 +11,14 @@ import java.util.Map;
  * @param group the number of the consumer group
  * @param attempt how often the first message was taken. If it is another number in the table, another member has it.
  */
-record Run(int group, int attempt, List<Entry> entries) {
+public record Run(int group, int attempt, List<Entry> entries) {
 
     /**
      * @param isExpired whether its time to live has passed
-     * @param digest of its data when it was taken
+     * @param fingerprint tells it from a later message with its id: a standby that was promoted without the last commits gives their ids
+     *     to new messages
      */
-    record Entry(long id, boolean isExpired, BrokerMessage message, long digest) {
+    public record Entry(long id, boolean isExpired, BrokerMessage message, long fingerprint) {
 
         long size() {
             long size = message.data().length;
@@ -28,7 +29,7 @@ record Run(int group, int attempt, List<Entry> entries) {
         }
     }
 
-    long id() {
+    public long id() {
         return entries.get(0).id();
     }
 
@@ -38,7 +39,7 @@ record Run(int group, int attempt, List<Entry> entries) {
     }
 
     /** The number of attempts that a message must still have in the table when it is changed. */
-    int attempt(int index) {
+    public int attempt(int index) {
         return index == 0 ? attempt : 0;
     }
 }

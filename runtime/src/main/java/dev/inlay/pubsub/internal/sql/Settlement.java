@@ -1,4 +1,4 @@
-package dev.inlay.component.postgres;
+package dev.inlay.pubsub.internal.sql;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param done so many of them are done
  * @param nextAfter the pause before the one after them can be taken; null if there is none, or if it can be taken at once
  */
-record Settlement(Run run, int done, @Nullable Duration nextAfter) {
+public record Settlement(Run run, int done, @Nullable Duration nextAfter) {
 
     /** The first message, and so all others with its key, can be taken after a pause. */
     static Settlement postpone(Run run, Duration pause) {

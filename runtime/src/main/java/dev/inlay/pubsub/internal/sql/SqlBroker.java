@@ -1,25 +1,26 @@
-package dev.inlay.component.postgres;
+package dev.inlay.pubsub.internal.sql;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.Batcher;
 import dev.inlay.internal.deadletter.OwnDeadLetters;
+import dev.inlay.internal.deadletter.Pages;
 import dev.inlay.internal.delivery.Jitter;
-import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.ExpiryCleanup;
-import dev.inlay.internal.sql.VacuumSettings;
-import dev.inlay.internal.sql.VacuumWatch;
+import dev.inlay.internal.sql.SqlServer;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.pubsub.Subscription;
-import dev.inlay.time.Sessions;
+import dev.inlay.pubsub.internal.sql.MessageStore.Waiting;
+import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
@@ -30,13 +31,12 @@ import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 
 /**
- * A broker whose messages are rows in PostgreSQL. Members of a group take them with a lease. Publishers wake the members by
- * notifications, which all subscriptions get on one connection; as a notification can be lost with its connection, members also look
- * from time to time.
+ * A broker whose messages are rows of a {@link MessageStore}. Members of a group take them with a lease. The store wakes the members; since
+ * that can fail, members also look from time to time.
  */
-final class PostgresBroker implements MessageBroker, OwnDeadLetters {
+public final class SqlBroker implements MessageBroker, OwnDeadLetters {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresBroker.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SqlBroker.class);
 
     /** The bytes that are written at a time. */
     private static final int MAX_BATCH = 4 << 20;
@@ -48,25 +48,10 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
     private static final Duration EXPIRY_INTERVAL = Duration.ofMinutes(1);
 
-    /**
-     * The tables are empty most of the time, and then full: statistics say nothing about them, and the right plan always uses the
-     * indexes.
-     */
-    private static final Map<String, String> PLANS = Map.of(
-            "enable_seqscan", "off",
-            "enable_bitmapscan", "off",
-            "enable_hashjoin", "off",
-            "enable_mergejoin", "off",
-            "enable_sort", "off",
-            "jit", "off");
-
-    private final Server server;
-    private final Schema schema;
-    private final MessageTable table;
-    private final MessageFloors floors;
+    private final SqlServer server;
+    private final MessageStore store;
     private final JsonCodec json;
-    private final String ownGroup;
-    private final GroupReader.Timing timing;
+    private final BrokerSettings settings;
     private final Batcher<NewMessage> publications;
     private final Batcher<Settlement> settlements;
 
@@ -75,17 +60,12 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     private final Sinks.Empty<Void> closing = Sinks.empty();
     private final Disposable.Swap background = Disposables.swap();
 
-    /** @param ownGroup the group of subscriptions that name none */
-    PostgresBroker(Server server, Schema schema, JsonCodec json, String ownGroup, GroupReader.Timing timing) {
+    public SqlBroker(SqlServer server, MessageStore store, JsonCodec json, BrokerSettings settings) {
         this.server = server;
-        this.schema = schema;
-        Database database = server.database(PLANS);
-        this.floors = new MessageFloors(database, schema.messages());
-        this.table = new MessageTable(database, MessageStatements.of(schema), floors, json, timing.lease());
+        this.store = store;
         this.json = json;
-        this.ownGroup = ownGroup;
-        this.timing = timing;
-        this.publications = Batcher.<NewMessage>builder("the database", NewMessage::size, table::insert)
+        this.settings = settings;
+        this.publications = Batcher.<NewMessage>builder("the database", NewMessage::size, store::insert)
                 .batchBytes(MAX_BATCH)
                 .build();
         this.settlements = Batcher.<Settlement>builder(
@@ -106,44 +86,39 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> init() {
-        return server.migrate(schema.format(), List.of(), schema.tables())
-                .then(VacuumSettings.apply(server.database(Map.of())::update, schema.messages()))
+        return store.migrate()
                 .then(Mono.fromRunnable(() -> background.update(Disposables.composite(
-                        Sessions.keepOpen(listen(), FIRST_RECONNECT, MAX_RECONNECT, timing.time())
-                                .subscribe(),
-                        every(timing.lease().dividedBy(3), Mono.fromRunnable(this::renewAndFetch)),
-                        every(VacuumWatch.INTERVAL, Mono.defer(this::survey)),
-                        ExpiryCleanup.repeat(EXPIRY_INTERVAL, table.expire(), timing.time())))));
+                        store.watch(new LocalReaders(readers)),
+                        every(settings.lease().dividedBy(3), Mono.fromRunnable(this::renewAndFetch), settings.time()),
+                        ExpiryCleanup.repeat(EXPIRY_INTERVAL, store.expire(), settings.time())))));
     }
 
-    private Mono<Void> survey() {
-        return floors.survey(readers.stream().map(GroupReader::group).collect(Collectors.toSet()));
+    private record LocalReaders(Set<GroupReader> all) implements MessageStore.Readers {
+
+        @Override
+        public Set<Integer> groups() {
+            return all.stream().map(GroupReader::group).collect(Collectors.toSet());
+        }
+
+        @Override
+        public void wake(IntPredicate groups) {
+            for (GroupReader reader : all) {
+                if (groups.test(reader.group())) {
+                    reader.fetch();
+                }
+            }
+        }
     }
 
-    /** With jitter: instances that poll in step would let the same one take a message that it has handed back, again and again. */
-    private Disposable every(Duration interval, Mono<Void> work) {
-        return Mono.defer(() ->
-                        Mono.delay(Jitter.shorten(interval, 0.2), timing.time().scheduler()))
+    /**
+     * Repeats work, also after a failure. With jitter: instances that poll in step would let the same one take a message that it has handed
+     * back, again and again.
+     */
+    public static Disposable every(Duration interval, Mono<Void> work, TimeSource time) {
+        return Mono.defer(() -> Mono.delay(Jitter.shorten(interval, 0.2), time.scheduler()))
                 .then(work.onErrorComplete())
                 .repeat()
                 .subscribe();
-    }
-
-    /** Wakes the readers of the groups in each notification; all of them when one can have been lost. */
-    private Mono<Void> listen() {
-        return server.listen(schema.channel(), () -> readers.forEach(GroupReader::fetch))
-                .doOnNext(this::notified)
-                .then()
-                .doOnTerminate(() -> readers.forEach(GroupReader::fetch));
-    }
-
-    private void notified(String groups) {
-        List<String> numbers = List.of(groups.split(","));
-        for (GroupReader reader : readers) {
-            if (groups.isEmpty() || numbers.contains(Integer.toString(reader.group()))) {
-                reader.fetch();
-            }
-        }
     }
 
     private void renewAndFetch() {
@@ -155,11 +130,11 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     /** Tries again while the leases last, so that messages do not come twice because the connection was lost. */
     private Mono<Void> settle(List<Settlement> batch) {
-        return table.settle(batch)
+        return store.settle(batch)
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, FIRST_RECONNECT)
                         .maxBackoff(Duration.ofSeconds(1))
-                        .scheduler(timing.time().scheduler()))
-                .timeout(timing.lease(), timing.time().scheduler());
+                        .scheduler(settings.time().scheduler()))
+                .timeout(settings.lease(), settings.time().scheduler());
     }
 
     @Override
@@ -169,11 +144,11 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> subscribe(SubscribeRequest request, MessageHandler handler) {
-        return table.group(request.topic(), groupOrOwn(request.group()))
+        return store.group(request.topic(), groupOrOwn(request.group()))
                 .doOnNext(group -> isInterrupted.set(false))
                 .flatMap(group -> Mono.using(
                         () -> {
-                            GroupReader reader = new GroupReader(table, settlements, timing, group, request, handler);
+                            GroupReader reader = new GroupReader(store, settlements, settings, group, request, handler);
                             readers.add(reader);
                             return reader;
                         },
@@ -186,13 +161,13 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
     /** The runtime would subscribe again, too, but after a failover its backoff has grown to many seconds. */
     private Retry whileUnavailable(SubscribeRequest request) {
         return Retry.from(signals -> signals.map(Retry.RetrySignal::failure).concatMap(failure -> {
-            if (!(failure instanceof DatabaseException known && known.isUnavailable())) {
+            if (!store.isUnavailable(failure)) {
                 return Mono.error(failure);
             }
             if (!isInterrupted.getAndSet(true)) {
                 LOG.warn("Subscriptions are interrupted until the database is available: {}", failure.getMessage());
             }
-            return Mono.delay(MAX_RECONNECT, timing.time().scheduler())
+            return Mono.delay(MAX_RECONNECT, settings.time().scheduler())
                     .takeUntilOther(request.stop())
                     .switchIfEmpty(Mono.error(failure));
         }));
@@ -200,21 +175,25 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Void> createGroup(String topic, String group) {
-        return table.group(topic, groupOrOwn(group)).then();
+        return store.group(topic, groupOrOwn(group)).then();
     }
 
     @Override
     public Mono<Long> countWaiting(String topic, String group) {
-        return table.count(topic, groupOrOwn(group));
+        return store.count(topic, groupOrOwn(group));
     }
 
     @Override
     public Flux<BrokerMessage> peek(String topic, String group, int limit) {
-        return table.peek(topic, groupOrOwn(group), limit);
+        return Pages.read(
+                        limit,
+                        (@Nullable Waiting last) ->
+                                store.page(topic, groupOrOwn(group), last == null ? 0 : last.id(), limit))
+                .map(Waiting::message);
     }
 
     private String groupOrOwn(String group) {
-        return group.isEmpty() ? ownGroup : group;
+        return group.isEmpty() ? settings.ownGroup() : group;
     }
 
     @Override
@@ -224,7 +203,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
 
     @Override
     public Mono<Usage> deadLetterUsage(String topic) {
-        return table.usage(topic, Subscription.DEAD_LETTER_GROUP);
+        return store.usage(topic, Subscription.DEAD_LETTER_GROUP);
     }
 
     @Override
@@ -240,7 +219,7 @@ final class PostgresBroker implements MessageBroker, OwnDeadLetters {
             closing.tryEmitEmpty();
             return settlements
                     .flush()
-                    .timeout(CLOSE_LIMIT, Mono.empty(), timing.time().scheduler())
+                    .timeout(CLOSE_LIMIT, Mono.empty(), settings.time().scheduler())
                     .then(server.close());
         });
     }

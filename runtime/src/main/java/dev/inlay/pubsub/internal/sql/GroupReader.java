@@ -1,4 +1,4 @@
-package dev.inlay.component.postgres;
+package dev.inlay.pubsub.internal.sql;
 
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.concurrent.Batcher;
@@ -10,7 +10,6 @@ import dev.inlay.internal.delivery.EventSource;
 import dev.inlay.pubsub.MessageBroker.MessageHandler;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.time.Durations;
-import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -48,9 +47,9 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     /** Retries are due in steps of this, so that many failing messages need few timers. */
     private static final long RETRY_STEP_NANOS = 20_000_000;
 
-    private final MessageTable table;
+    private final MessageStore store;
     private final Batcher<Settlement> settlements;
-    private final Timing timing;
+    private final BrokerSettings settings;
     private final int group;
     private final String topic;
     private final DeliverySettings delivery;
@@ -72,13 +71,6 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     private int limit;
 
     private long lastTake;
-
-    /**
-     * @param concurrency how many messages without key, or with different keys, a member handles at a time
-     * @param lease how long another member waits for the messages of one that has crashed
-     * @param maxRetry the longest pause before a message whose handler failed is delivered again
-     */
-    record Timing(int concurrency, Duration lease, Duration maxRetry, TimeSource time) {}
 
     /** A message of a run. */
     record Item(Progress progress, int index) {
@@ -127,25 +119,25 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     }
 
     GroupReader(
-            MessageTable table,
+            MessageStore store,
             Batcher<Settlement> settlements,
-            Timing timing,
+            BrokerSettings settings,
             int group,
             SubscribeRequest request,
             MessageHandler handler) {
-        this.table = table;
+        this.store = store;
         this.settlements = settlements;
-        this.timing = timing;
+        this.settings = settings;
         this.group = group;
         this.topic = request.topic();
         // The number of runs limits the number of messages.
-        this.delivery = DeliverySettings.of(timing.concurrency(), request.batchSize(), Integer.MAX_VALUE)
-                .withBackoff(new Backoff(FIRST_RETRY, timing.maxRetry(), 2))
+        this.delivery = DeliverySettings.of(settings.concurrency(), request.batchSize(), Integer.MAX_VALUE)
+                .withBackoff(new Backoff(FIRST_RETRY, settings.maxRetry(), 2))
                 .overriddenBy(request.metadata());
         this.limit = startLimit();
-        this.lastTake = timing.time().nanoTime();
+        this.lastTake = settings.time().nanoTime();
         this.handler = handler;
-        this.engine = new DeliveryEngine<>(delivery, this, this::handle, timing.time());
+        this.engine = new DeliveryEngine<>(delivery, this, this::handle, settings.time());
     }
 
     int group() {
@@ -197,8 +189,8 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     }
 
     private Mono<Collection<Run>> take(int wanted, long bytes) {
-        Duration pause = timing.time().since(lastTake);
-        lastTake = timing.time().nanoTime();
+        Duration pause = settings.time().since(lastTake);
+        lastTake = settings.time().nanoTime();
         if (pause.compareTo(FAST) < 0) {
             limit = Math.max(Math.min(limit * 2, MAX_RUNS), startLimit());
         } else if (pause.compareTo(SLOW) > 0) {
@@ -206,8 +198,8 @@ final class GroupReader implements EventSource<GroupReader.Item> {
         }
         // Whole batches, since the rest of a run would wait for others that cannot come.
         int messages = Math.max(2 * wanted / delivery.batchSize(), 1) * delivery.batchSize();
-        return table.take(group, topic, wanted, messages, bytes)
-                .publishOn(timing.time().scheduler());
+        return store.take(group, topic, wanted, messages, bytes)
+                .publishOn(settings.time().scheduler());
     }
 
     private int startLimit() {
@@ -233,9 +225,9 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     private Mono<Void> handle(Item item) {
         Progress progress = item.progress();
         if (item.index() == 0) {
-            progress.start = timing.time().nanoTime();
+            progress.start = settings.time().nanoTime();
         } else if (item.index() % delivery.batchSize() == 0
-                && timing.time().since(progress.start).compareTo(SLOW) >= 0) {
+                && settings.time().since(progress.start).compareTo(SLOW) >= 0) {
             return Mono.error(new RunTooLongException());
         }
         return item.entry().isExpired()
@@ -326,21 +318,21 @@ final class GroupReader implements EventSource<GroupReader.Item> {
     }
 
     private void fetchAfter(Duration pause) {
-        long now = timing.time().nanoTime();
+        long now = settings.time().nanoTime();
         long step = Math.floorDiv(now + pause.toNanos(), RETRY_STEP_NANOS) + 1;
         if (retrySteps.add(step)) {
             Runnable retry = () -> {
                 retrySteps.remove(step);
                 fetch();
             };
-            timing.time().scheduler().schedule(retry, step * RETRY_STEP_NANOS - now, TimeUnit.NANOSECONDS);
+            settings.time().scheduler().schedule(retry, step * RETRY_STEP_NANOS - now, TimeUnit.NANOSECONDS);
         }
     }
 
     /** Keeps other members from taking the messages that wait or are being handled. */
     void renew() {
         held.forEach(progress -> settlements
-                .add(Settlement.postpone(progress.run, timing.lease()))
+                .add(Settlement.postpone(progress.run, settings.lease()))
                 .subscribe(done -> {}, error -> {}));
     }
 

@@ -1,29 +1,16 @@
 package dev.inlay.component.postgres;
 
-import dev.inlay.internal.sql.Database;
-import dev.inlay.internal.sql.ExpiryCleanup;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.VersionMark;
-import dev.inlay.lock.LockStore;
 import dev.inlay.lock.UnlockStatus;
-import dev.inlay.time.TimeSource;
-import java.time.Duration;
+import dev.inlay.lock.internal.LockStatements;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
-import reactor.core.publisher.Mono;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Locks as rows, since advisory locks neither expire nor pass a pooler. Each operation is one statement.
- *
- * <p>The row of a free lock stays for a while with its token, and the next token is computed under the lock of that row. A token is at
- * least the server's time in microseconds, so the order also holds when the row is deleted, or lost in a failover. Statements use
- * {@code clock_timestamp()}, because {@code now()} would be the time before they have waited for the row.
- */
-final class PostgresLockStore implements LockStore {
-
-    private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
+/** Each operation is one statement. It uses {@code clock_timestamp()}, because {@code now()} would be the time before it has waited for the row. */
+final class PostgresLocks implements LockStatements {
 
     private static final String ACQUIRE = """
             insert into %s as held (key, owner, expires_at, token)
@@ -58,20 +45,13 @@ final class PostgresLockStore implements LockStore {
               where greatest(expires_at, to_timestamp(token / 1000000)) < now() - interval '10 minutes'
               limit 100000 for update skip locked)""";
 
-    private final Server server;
-    private final Database database;
     private final String table;
-    private final TimeSource time;
     private final String acquire;
     private final String renew;
     private final String release;
-    private final Disposable.Swap cleanup = Disposables.swap();
 
-    PostgresLockStore(Server server, String table, TimeSource time) {
-        this.server = server;
-        this.database = server.database(Map.of());
+    PostgresLocks(String table) {
         this.table = table;
-        this.time = time;
         this.acquire = ACQUIRE.formatted(table);
         this.renew = RENEW.formatted(table);
         this.release = RELEASE.formatted(table);
@@ -88,49 +68,34 @@ final class PostgresLockStore implements LockStore {
                 )""".formatted(table)));
     }
 
-    static SqlFormat format(String table) {
+    @Override
+    public SqlFormat format() {
         return new SqlFormat("the table " + table, VersionMark.rows(table + "_version", "step"), steps(table));
     }
 
     @Override
-    public Mono<Void> init() {
-        Mono<Void> cleanUp = database.update(CLEAN_UP.formatted(table)).then();
-        return server.migrate(format(table), List.of(), table + "_version, " + table)
-                .doOnSuccess(done -> cleanup.update(ExpiryCleanup.repeat(CLEANUP_INTERVAL, cleanUp, time)));
+    public String tables() {
+        return table + "_version, " + table;
     }
 
     @Override
-    public Mono<Long> tryLock(String key, String owner, Duration expiry) {
-        return token(acquire, key, owner, expiry);
+    public @Nullable Long acquire(Session session, String key, String owner, long millis) throws SQLException {
+        return session.queryFirst(acquire, row -> row.require(0, Long.class), key, owner, millis);
     }
 
     @Override
-    public Mono<Boolean> renew(String key, String owner, Duration expiry) {
-        return token(renew, key, owner, expiry).hasElement();
-    }
-
-    /** Empty if the statement has changed no row. */
-    private Mono<Long> token(String sql, String key, String owner, Duration expiry) {
-        return database.queryFirst(sql, row -> row.require(0, Long.class), key, owner, expiry.toMillis());
+    public boolean renew(Session session, String key, String owner, long millis) throws SQLException {
+        return !session.query(renew, row -> true, key, owner, millis).isEmpty();
     }
 
     @Override
-    public Mono<UnlockStatus> unlock(String key, String owner) {
-        return database.queryFirst(release, row -> UnlockStatus.valueOf(row.require(0, String.class)), key, owner);
+    public UnlockStatus release(Session session, String key, String owner) throws SQLException {
+        return session.query(release, row -> UnlockStatus.valueOf(row.require(0, String.class)), key, owner)
+                .get(0);
     }
 
     @Override
-    public Mono<Void> ping() {
-        return server.ping();
-    }
-
-    @Override
-    public String address() {
-        return database.address();
-    }
-
-    @Override
-    public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(server.close());
+    public long cleanUp(Session session) throws SQLException {
+        return session.update(CLEAN_UP.formatted(table));
     }
 }

@@ -1,0 +1,99 @@
+package dev.inlay.component.mysql;
+
+import dev.inlay.component.InvalidComponentException;
+import dev.inlay.internal.sql.ConnectionSource;
+import dev.inlay.internal.sql.JdbcUrl;
+import dev.inlay.internal.sql.Session;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+
+/**
+ * Connects as the application's {@code DataSource} does, with the driver of either vendor, but outside its pool.
+ *
+ * @param timeout for each response
+ */
+record ApplicationLogin(ConnectionSource source, Duration timeout) implements Login {
+
+    /** What the statements rely on. A driver ignores the names that only the other one has. */
+    private static final Map<String, String> REQUIRED = Map.of(
+            "useAffectedRows", "false",
+            // A connection that the driver has replaced would lack the settings of the session.
+            "autoReconnect", "false",
+            "autoReconnectForPools", "false",
+            "transactionReplay", "false",
+            // Many statements have a varying number of markers.
+            "useServerPrepStmts", "false",
+            // The bulk protocol does not count the rows of each statement.
+            "useBulkStmts", "false",
+            "useBulkStmtsForInserts", "false",
+            "characterEncoding", "UTF-8");
+
+    /** These tune the application's own statements. */
+    private static final Set<String> DROPPED = Set.of(
+            "socketTimeout",
+            "rewriteBatchedStatements",
+            "characterSetResults",
+            "connectionCollation",
+            "maxRows",
+            "useCursorFetch",
+            "defaultFetchSize",
+            "readOnly");
+
+    @Override
+    public String address() {
+        return source.address();
+    }
+
+    @Override
+    public Session open() throws SQLException {
+        ConnectionSource.Login login = source.login();
+        Set<String> replaced = new HashSet<>(DROPPED);
+        replaced.addAll(REQUIRED.keySet());
+        Session session =
+                new Session(login.opener().open(new JdbcUrl(login.url()).without(replaced), properties(login)));
+        try {
+            session.connection().setAutoCommit(true);
+            // A data source ignores the properties.
+            session.limitResponseTime(timeout);
+            checkEncoding(session);
+            for (String statement : login.initSql()) {
+                session.execute(statement);
+            }
+            session.execute("SET NAMES utf8mb4");
+            return session;
+        } catch (SQLException | RuntimeException e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    private Properties properties(ConnectionSource.Login login) {
+        Properties properties = new Properties();
+        properties.putAll(login.properties());
+        DROPPED.forEach(properties::remove);
+        properties.putAll(REQUIRED);
+        String millis = Long.toString(Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+        properties.setProperty("socketTimeout", millis);
+        if (!new JdbcUrl(login.url()).parameters().containsKey("connectTimeout")) {
+            properties.putIfAbsent("connectTimeout", millis);
+        }
+        // Otherwise MySQL's driver waits for each statement of a batch. MariaDB's does not.
+        properties.setProperty(
+                "rewriteBatchedStatements", Boolean.toString(!login.url().contains(":mariadb:")));
+        return properties;
+    }
+
+    private void checkEncoding(Session session) throws SQLException {
+        String encoding = session.query("SELECT @@character_set_client", row -> row.require(0, String.class))
+                .get(0);
+        if (!encoding.startsWith("utf8")) {
+            throw new InvalidComponentException(
+                    "the connections of the application's DataSource have the character set " + encoding
+                            + " (cure: set characterEncoding=UTF-8, or the metadata field 'connectionString')");
+        }
+    }
+}

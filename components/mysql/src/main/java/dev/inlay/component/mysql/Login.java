@@ -1,0 +1,14 @@
+package dev.inlay.component.mysql;
+
+import dev.inlay.internal.sql.Session;
+import java.sql.SQLException;
+
+/** Opens connections to a server, as the metadata or the application says. Thread-safe. */
+interface Login {
+
+    /** Where the database is, for messages. Without a password. */
+    String address();
+
+    /** A session in auto-commit mode, with the character set {@code utf8mb4} and the variables that the user has set. Blocks. */
+    Session open() throws SQLException;
+}

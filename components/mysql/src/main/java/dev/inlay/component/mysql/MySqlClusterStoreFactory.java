@@ -1,0 +1,48 @@
+package dev.inlay.component.mysql;
+
+import dev.inlay.cluster.internal.sql.SqlClusterStore;
+import dev.inlay.component.Component;
+import dev.inlay.component.ComponentContext;
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.component.MetadataField;
+import dev.inlay.internal.sql.ApplicationConnections;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Creates {@code cluster.mysql}: the members, keys and jobs of a cluster in tables. Only the starter uses it. */
+final class MySqlClusterStoreFactory implements ComponentFactory {
+
+    private final ServerResolver servers;
+
+    /** Creates components whose metadata names their server. */
+    MySqlClusterStoreFactory() {
+        this.servers = ServerResolver.OF_METADATA;
+    }
+
+    /** The starter calls this by reflection. */
+    MySqlClusterStoreFactory(Supplier<? extends ApplicationConnections> application) {
+        this.servers = new ServerResolver(application);
+    }
+
+    @Override
+    public String type() {
+        return "cluster.mysql";
+    }
+
+    @Override
+    public List<MetadataField> fields() {
+        return servers.fields(List.of(ServerResolver.TABLE_PREFIX));
+    }
+
+    @Override
+    public Component create(ComponentContext context) {
+        MySqlMembers members = new MySqlMembers(ServerResolver.tablePrefix(context) + "cluster_");
+        Server server = servers.shared(context);
+        return new SqlClusterStore(
+                server,
+                server.database(),
+                server.reserve(),
+                members,
+                context.time().uncontrolled());
+    }
+}

@@ -1,0 +1,198 @@
+package dev.inlay.component.mysql;
+
+import dev.inlay.internal.sql.MySqlProbes;
+import dev.inlay.internal.sql.Session;
+import dev.inlay.state.Concurrency;
+import dev.inlay.state.EtagMismatchException;
+import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StoreOperation;
+import dev.inlay.state.StoreSet;
+import dev.inlay.state.StoredValue;
+import dev.inlay.state.UnexpectedValueException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies many changes with at most four statements, in one transaction: it locks the rows that have conditions, decides on each change,
+ * and writes what is left at the end. Only for a table that compares keys exactly. Blocks.
+ *
+ * <p>A key without a row cannot be locked. If a change has relied on that, the key is inserted, so that the batch fails when another
+ * transaction was first.
+ */
+final class StateBatch {
+
+    /** A key as the changes so far have left it. */
+    private record Present(
+            String etag,
+            Supplier<StoredValue> value,
+            @Nullable StoreSet write) {}
+
+    private final StateTable table;
+
+    /** The keys with conditions that have a row, which may have expired. */
+    private final Set<String> locked = new HashSet<>();
+
+    private final Set<String> conditional = new HashSet<>();
+    private final Map<String, Present> stored = new HashMap<>();
+
+    /** Empty for a key that is deleted. Sorted, so that transactions lock keys in the same order. */
+    private final Map<String, Optional<Present>> changed = new TreeMap<>();
+
+    StateBatch(StateTable table) {
+        this.table = table;
+    }
+
+    /** Whether a batch can take the change. A key that must be absent needs a write, which keeps it so until the commit. */
+    static boolean accepts(StateTable table, StateChange change) {
+        return table.columns().isExact()
+                && change.keys().allMatch(table::canHold)
+                && change.expected().stream()
+                        .allMatch(each -> each.value() != null || endsWithValue(change, each.key()));
+    }
+
+    private static boolean endsWithValue(StateChange change, String key) {
+        return change.operations().stream()
+                .filter(operation -> operation.key().equals(key))
+                .reduce((first, last) -> last)
+                .filter(StoreSet.class::isInstance)
+                .isPresent();
+    }
+
+    /** Returns for each change the condition that it has failed; empty for one that was applied. */
+    List<Optional<RuntimeException>> apply(Session session, List<StateChange> changes) throws SQLException {
+        lock(session, changes);
+        List<Optional<RuntimeException>> results = new ArrayList<>();
+        for (StateChange change : changes) {
+            results.add(decide(change));
+        }
+        write(session);
+        return results;
+    }
+
+    private static boolean hasCondition(StoreOperation operation) {
+        return operation.etag() != null
+                || (operation instanceof StoreSet set && set.concurrency() == Concurrency.FIRST_WRITE);
+    }
+
+    private void lock(Session session, List<StateChange> changes) throws SQLException {
+        List<String> withValue = changes.stream()
+                .flatMap(change -> change.expected().stream())
+                .map(ExpectedValue::key)
+                .distinct()
+                .toList();
+        conditional.addAll(withValue);
+        changes.stream()
+                .flatMap(change -> change.operations().stream())
+                .filter(StateBatch::hasCondition)
+                .forEach(operation -> conditional.add(operation.key()));
+        if (conditional.isEmpty()) {
+            return;
+        }
+        String value =
+                withValue.isEmpty() ? "NULL" : "IF(id IN " + MySqlProbes.markers(withValue.size()) + ", value, NULL)";
+        session.queryWhile(
+                "SELECT " + value + ", " + StateTable.OTHER_COLUMNS + ", " + StateTable.IS_LIVE + " FROM "
+                        + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN " + MySqlProbes.markers(conditional.size())
+                        + " FOR UPDATE",
+                row -> {
+                    StateTable.Entry entry = StateTable.entry(row);
+                    locked.add(entry.key());
+                    if (row.require(5, Boolean.class)) {
+                        stored.put(entry.key(), new Present(entry.etag(), entry::stored, null));
+                    }
+                    return true;
+                },
+                Stream.concat(withValue.stream(), conditional.stream()).toArray());
+    }
+
+    private @Nullable Present present(String key, Map<String, Optional<Present>> own) {
+        Optional<Present> latest =
+                own.getOrDefault(key, changed.getOrDefault(key, Optional.ofNullable(stored.get(key))));
+        return latest.orElse(null);
+    }
+
+    private Optional<RuntimeException> decide(StateChange change) {
+        Map<String, Optional<Present>> own = new HashMap<>();
+        for (ExpectedValue each : change.expected()) {
+            Present present = present(each.key(), own);
+            if (!each.matches(present == null ? null : present.value().get())) {
+                return Optional.of(new UnexpectedValueException(each));
+            }
+        }
+        for (StoreOperation each : change.operations()) {
+            Present present = present(each.key(), own);
+            boolean isMet = each.etag() != null
+                    ? present != null && present.etag().equals(each.etag())
+                    : present == null || !hasCondition(each);
+            if (!isMet) {
+                return Optional.of(new EtagMismatchException(each.key(), each.etag(), null));
+            }
+            own.put(each.key(), each instanceof StoreSet set ? Optional.of(written(set)) : Optional.empty());
+        }
+        changed.putAll(own);
+        return Optional.empty();
+    }
+
+    private static Present written(StoreSet set) {
+        String etag = UUID.randomUUID().toString();
+        return new Present(etag, () -> new StoredValue(set.value(), etag, null, Map.of()), set);
+    }
+
+    private void write(Session session) throws SQLException {
+        List<Present> inserts = new ArrayList<>();
+        List<Present> upserts = new ArrayList<>();
+        List<String> deletes = new ArrayList<>();
+        changed.forEach((key, last) -> last.ifPresentOrElse(
+                row -> (conditional.contains(key) && !locked.contains(key) ? inserts : upserts).add(row),
+                () -> deletes.add(key)));
+        insert(session, inserts, "");
+        insert(
+                session,
+                upserts,
+                " ON DUPLICATE KEY UPDATE value = VALUES(value), isbinary = VALUES(isbinary), eTag = VALUES(eTag),"
+                        + " expiredate = VALUES(expiredate)");
+        if (deletes.isEmpty()) {
+            return;
+        }
+        session.update(
+                "DELETE " + table.name() + " FROM " + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN "
+                        + MySqlProbes.markers(deletes.size()),
+                deletes.toArray());
+    }
+
+    private void insert(Session session, List<Present> rows, String onConflict) throws SQLException {
+        if (rows.isEmpty()) {
+            return;
+        }
+        List<@Nullable Object> values = new ArrayList<>();
+        long bytes = StateTable.STATEMENT_BYTES;
+        for (Present row : rows) {
+            StoreSet set = Objects.requireNonNull(row.write());
+            ValueColumn value = ValueColumn.of(set.value(), table.columns().parsesJson());
+            bytes += 2 * value.sentBytes() + 6L * set.key().length() + 2L * StateTable.VALUES.length();
+            values.addAll(Arrays.<@Nullable Object>asList(
+                    value.json(), value.isBinary(), row.etag(), StateTable.secondsToLive(set), set.key()));
+        }
+        if (bytes > session.maxPacket()) {
+            throw new SQLException("the batch does not fit into max_allowed_packet");
+        }
+        session.update(
+                "INSERT INTO " + table.name() + StateTable.COLUMNS + " VALUES "
+                        + String.join(", ", Collections.nCopies(rows.size(), StateTable.VALUES)) + onConflict,
+                values.toArray());
+    }
+}

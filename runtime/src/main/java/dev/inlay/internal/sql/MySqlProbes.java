@@ -1,0 +1,43 @@
+package dev.inlay.internal.sql;
+
+import java.sql.SQLException;
+
+/** Expressions that mean the same to MySQL and MariaDB, in any time zone and SQL mode. */
+public final class MySqlProbes {
+
+    /** The time at which the statement has begun, in microseconds since 1970. */
+    public static final String NOW = "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
+
+    /** A user with the right {@code SUPER} could write on a replica, so no failed write tells. Amazon Aurora uses the second variable. */
+    public static final String IS_WRITABLE =
+            "concat(@@global.read_only, @@global.innodb_read_only) in ('00', 'OFF0', '0OFF', 'OFFOFF')";
+
+    /**
+     * A text that changes with a failover or a restart, after which the last commits may be missing. No variable has the time of the
+     * start, but the upper bits of {@code uuid_short()} do.
+     */
+    public static final String SERVER_RUN = "concat_ws('/', hex(@@hostname), @@port, @@server_id, uuid_short() >> 24)";
+
+    /** The error code of a write to a read-only server. */
+    public static final int READ_ONLY = 1290;
+
+    private MySqlProbes() {}
+
+    /** What a write to a read-only server fails with. */
+    public static SQLException readOnly() {
+        return new SQLException("the server is read-only (expected: the address of the primary)", "HY000", READ_ONLY);
+    }
+
+    /** Returns the session, or fails as a write would if the server is read-only. */
+    public static Session checkWritable(Session session) throws SQLException {
+        if (!Boolean.TRUE.equals(session.queryFirst("select " + IS_WRITABLE, row -> row.require(0, Boolean.class)))) {
+            throw readOnly();
+        }
+        return session;
+    }
+
+    /** A list of so many markers, in parentheses. */
+    public static String markers(int count) {
+        return "(?" + ", ?".repeat(count - 1) + ")";
+    }
+}

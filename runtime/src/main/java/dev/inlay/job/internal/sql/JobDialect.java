@@ -1,0 +1,85 @@
+package dev.inlay.job.internal.sql;
+
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** The statements for the {@link JobTables} that differ between databases. Keys, queues and ids are as they are stored. */
+interface JobDialect {
+
+    /** The table of jobs, for a statement that finds rows by their keys. */
+    String byKey();
+
+    /** The table of jobs, for a statement that finds rows by their queue. */
+    String byQueue();
+
+    /** A condition on the queue that no index can serve, so that the planner uses the key. It begins with {@code and}. */
+    String queueFilter();
+
+    /** @throws IllegalArgumentException if the table could not keep the key unchanged */
+    default void checkKey(String key) {}
+
+    /** Takes the values of {@link JobRows#ALL}, and changes no row if the key exists. */
+    String insertIfAbsent();
+
+    /** The same with the key once more. Does not wait for a transaction that is changing the existing job. */
+    String insertUnlessVisible();
+
+    /** Takes the values of {@link JobRows#ALL}. */
+    String upsert();
+
+    /** Takes id, run and address. */
+    String upsertReplica();
+
+    /**
+     * Copies a job as a failed trigger, and returns whether it has.
+     *
+     * @param replacesAny whether a row with the new key is replaced even if it is no failed trigger
+     * @param parameters the new key, generation, time and definition, and then those of {@link JobRows#inQueue}
+     */
+    boolean copyAsFailed(Session session, boolean replacesAny, Object[] parameters) throws SQLException;
+
+    /**
+     * Moves the oldest jobs of a queue that nobody has locked, if the replica is registered, and returns their {@link JobRows#TRIGGER}.
+     *
+     * @param parameters id and run of the replica, the queue, the range of due times, the limit, and last the new queue
+     */
+    <T> List<T> claim(Session session, Function<Row, T> read, Object... parameters) throws SQLException;
+
+    /** Deletes a replica with this id, run and number of renewals, unless its row is locked. */
+    void evict(Session session, Object... parameters) throws SQLException;
+
+    /** The queues between two names that contain jobs. Reads one row of the index for each. */
+    List<String> queues(Session session, String after, String before) throws SQLException;
+
+    /** A text that changes with a failover or a restart; empty for SQLite. Fails on a read-only server. */
+    String writableServer(Session session) throws SQLException;
+
+    /** Deletes the jobs that meet a condition, which begins with {@code where}. */
+    long delete(Session session, String condition, Object... parameters) throws SQLException;
+
+    /** The same for a range of keys. */
+    Mono<Long> deleteRange(JobWriter writes, String from, String to);
+
+    /** Deletes the failed triggers whose keys a query returns. */
+    long deleteFailed(Session session, String query, Object... parameters) throws SQLException;
+
+    /** Changes the jobs that meet a condition. The assignments take the values, and the condition takes the parameters. */
+    long update(Session session, String assignments, List<Object> values, String condition, Object... parameters)
+            throws SQLException;
+
+    /**
+     * Gives at most {@link StagedTasks#BATCH} staged tasks their keys, drops the duplicates, and returns the number of both.
+     *
+     * @param parameters the queue of the staged tasks, its floor, and the new queue
+     */
+    Mono<Long> promote(JobWriter writes, Supplier<@Nullable Object[]> parameters);
+
+    /** The insert of an application's transaction, for rows with the values of {@link JobRows#ALL} except for the two counters. */
+    Update insertTasks(String table, List<Object[]> rows);
+}

@@ -1,0 +1,250 @@
+package dev.inlay.job.internal.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inlay.internal.sql.MySqlProbes;
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * MySQL and MariaDB, in sessions with the isolation level read committed.
+ *
+ * <p>InnoDB locks each row that a change reads, and MariaDB also the first row after a range. That row can be a task in an open transaction
+ * of the application, for which all writes of this replica would then wait. So a change of several rows first reads their keys without
+ * locks, and names its index, since the planner would scan a small table.
+ */
+record MySqlJobDialect(JobScope scope) implements JobDialect {
+
+    /** An index entry has 3,072 bytes. The rest is for the suffix of a staged task, and for what precedes a target in a queue's name. */
+    private static final int MAX_KEY_BYTES = 2_700;
+
+    /** So many of the longest keys fit into the smallest usual packet, of 4 MiB. */
+    private static final int KEYS_PER_STATEMENT = 500;
+
+    /** Not {@code values}: a driver would merge such inserts of a batch, and could not count the rows of each. */
+    private static final String VALUES = " select ?, ?, ?, ?, ?, ?, ?, ?, ?, ?";
+
+    private static final String OR_REPLACE = Arrays.stream(JobRows.ALL.split(", "))
+            .skip(1)
+            .map(column -> column + " = values(" + column + ")")
+            .collect(Collectors.joining(", ", " on duplicate key update ", ""));
+
+    private static final String SKIP_LOCKED = " for update skip locked";
+
+    @Override
+    public String byKey() {
+        return scope.jobs() + " force index (primary)";
+    }
+
+    @Override
+    public String byQueue() {
+        return scope.jobs() + " force index (by_queue)";
+    }
+
+    @Override
+    public String queueFilter() {
+        return " and concat(queue) = ?";
+    }
+
+    /** The server would cut the key, in {@code insert ignore} and in a session of the application that is not strict. */
+    @Override
+    public void checkKey(String key) {
+        int bytes = key.getBytes(UTF_8).length;
+        if (bytes > MAX_KEY_BYTES) {
+            throw new IllegalArgumentException("the name of the job, with its application and actor, has " + bytes
+                    + " bytes (expected: at most " + MAX_KEY_BYTES + " in MySQL)");
+        }
+    }
+
+    private String insertIgnore() {
+        return "insert ignore into " + scope.jobs() + " (" + JobRows.ALL + ")";
+    }
+
+    @Override
+    public String insertIfAbsent() {
+        return insertIgnore() + VALUES;
+    }
+
+    @Override
+    public String insertUnlessVisible() {
+        return insertIfAbsent() + " from dual where not exists (select 1 from " + scope.jobs() + " where job_key = ?)";
+    }
+
+    @Override
+    public String upsert() {
+        return JobRows.insertInto(scope.jobs()) + VALUES + OR_REPLACE;
+    }
+
+    @Override
+    public String upsertReplica() {
+        return "insert into " + scope.replicas() + " (id, run, address, renewals) values (?, ?, ?, 0)"
+                + " on duplicate key update run = values(run), address = values(address), renewals = 0";
+    }
+
+    /** The source's columns have other names, because those of the table would be ambiguous in the assignments. */
+    @Override
+    public boolean copyAsFailed(Session session, boolean replacesAny, Object[] parameters) throws SQLException {
+        String isPending = "select queue <> 'failed' from " + scope.jobs() + " where job_key = ? for update";
+        if (!replacesAny
+                && Boolean.TRUE.equals(
+                        session.queryFirst(isPending, row -> row.require(0, Boolean.class), parameters[0]))) {
+            return false;
+        }
+        String copy = JobRows.insertInto(scope.jobs())
+                + " select ?, ?, 0, attempts, 'failed', ?, tick, created, ?, payload from (select failures + 1 as attempts,"
+                + " tick_at as tick, created_at as created, data as payload from " + scope.jobs()
+                + JobRows.ifInQueue(this) + ") original" + OR_REPLACE;
+        return session.update(copy, parameters) > 0;
+    }
+
+    @Override
+    public <T> List<T> claim(Session session, Function<Row, T> read, Object... parameters) throws SQLException {
+        int last = parameters.length - 1;
+        List<Object> keys = new ArrayList<>();
+        List<T> claimed = session.query(
+                "select " + JobRows.TRIGGER + " from " + byQueue() + ReplicaTable.ifRegistered(scope)
+                        + " and queue = ? and due_at between ? and ? order by due_at limit ?" + SKIP_LOCKED,
+                row -> {
+                    keys.add(row.require("job_key", String.class));
+                    return read.apply(row);
+                },
+                Arrays.copyOf(parameters, last));
+        change(session, "update " + byKey() + " set queue = ? where true", List.of(parameters[last]), keys);
+        return claimed;
+    }
+
+    @Override
+    public void evict(Session session, Object... parameters) throws SQLException {
+        String row = " from " + scope.replicas() + " where id = ? and run = ? and renewals = ?";
+        session.transaction(open -> open.query("select 1" + row + SKIP_LOCKED, found -> true, parameters)
+                        .isEmpty()
+                ? 0
+                : open.update("delete" + row, parameters));
+    }
+
+    /** A statement for each queue: a recursive query or {@code distinct} may read the entries of all jobs. */
+    @Override
+    public List<String> queues(Session session, String after, String before) throws SQLException {
+        String next = "select queue from " + byQueue() + " where queue > ? and queue < ? order by queue limit 1";
+        List<String> queues = new ArrayList<>();
+        for (String queue = after; (queue = session.queryFirst(next, MySqlJobDialect::text, queue, before)) != null; ) {
+            queues.add(queue);
+        }
+        return queues;
+    }
+
+    private static String text(Row row) {
+        return row.require(0, String.class);
+    }
+
+    @Override
+    public String writableServer(Session session) throws SQLException {
+        String run = session.queryFirst(
+                "select " + MySqlProbes.SERVER_RUN + " from dual where " + MySqlProbes.IS_WRITABLE,
+                MySqlJobDialect::text);
+        if (run == null) {
+            throw MySqlProbes.readOnly();
+        }
+        return run;
+    }
+
+    private String deleteByKey() {
+        return "delete " + scope.jobs() + " from " + byKey();
+    }
+
+    @Override
+    public long delete(Session session, String condition, Object... parameters) throws SQLException {
+        return changeAll(session, deleteByKey(), List.of(), condition, parameters);
+    }
+
+    @Override
+    public Mono<Long> deleteRange(JobWriter writes, String from, String to) {
+        return writes.transaction(session -> delete(session, JobRows.IN_RANGE, from, to));
+    }
+
+    @Override
+    public long deleteFailed(Session session, String query, Object... parameters) throws SQLException {
+        List<Object> keys = session.query(query, MySqlJobDialect::text, parameters);
+        return change(session, deleteByKey() + " where queue = 'failed'", List.of(), keys);
+    }
+
+    @Override
+    public long update(Session session, String assignments, List<Object> values, String condition, Object... parameters)
+            throws SQLException {
+        return changeAll(session, "update " + byKey() + " set " + assignments, values, condition, parameters);
+    }
+
+    /** The change must make a row fail the condition. */
+    private long changeAll(Session session, String change, List<Object> values, String condition, Object[] parameters)
+            throws SQLException {
+        String page = "select job_key from " + scope.jobs() + condition + " limit " + KEYS_PER_STATEMENT;
+        List<Object> leading =
+                Stream.concat(values.stream(), Arrays.stream(parameters)).toList();
+        long changed = 0;
+        List<Object> keys;
+        do {
+            keys = session.query(page, MySqlJobDialect::text, parameters);
+            changed += change(session, change + condition, leading, keys);
+        } while (keys.size() == KEYS_PER_STATEMENT);
+        return changed;
+    }
+
+    /** Executes a statement that ends with a condition, for the rows with these keys. */
+    private static long change(Session session, String statement, List<Object> leading, List<Object> keys)
+            throws SQLException {
+        long changed = 0;
+        for (int from = 0; from < keys.size(); from += KEYS_PER_STATEMENT) {
+            List<Object> some = keys.subList(from, Math.min(from + KEYS_PER_STATEMENT, keys.size()));
+            changed += session.update(
+                    statement + " and job_key in " + MySqlProbes.markers(some.size()),
+                    Stream.concat(leading.stream(), some.stream()).toArray());
+        }
+        return changed;
+    }
+
+    @Override
+    public Mono<Long> promote(JobWriter writes, Supplier<@Nullable Object[]> parameters) {
+        return writes.transaction(session -> promote(session, parameters.get()));
+    }
+
+    private long promote(Session session, @Nullable Object[] parameters) throws SQLException {
+        List<Object> keys = session.query(
+                "select job_key from " + byQueue() + " where queue = ? and due_at >= ? order by due_at limit "
+                        + StagedTasks.BATCH + SKIP_LOCKED,
+                MySqlJobDialect::text,
+                parameters[0],
+                parameters[1]);
+        if (keys.isEmpty()) {
+            return 0;
+        }
+        session.update(
+                insertIgnore() + " select left(job_key, length(job_key) - " + StagedTasks.SUFFIX_LENGTH
+                        + "), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data from "
+                        + byKey() + " where job_key in " + MySqlProbes.markers(keys.size()) + " order by created_at",
+                Stream.concat(Stream.of(parameters[2]), keys.stream()).toArray());
+        return change(session, deleteByKey() + " where true", List.of(), keys);
+    }
+
+    /** Texts are sent as bytes, because the application's connection may have another character set. */
+    @Override
+    public Update insertTasks(String table, List<Object[]> rows) {
+        return new Update(
+                JobRows.insertInto(table) + " values "
+                        + String.join(", ", Collections.nCopies(rows.size(), JobRows.TASK_VALUES)),
+                () -> rows.stream()
+                        .flatMap(Arrays::stream)
+                        .map(value -> value instanceof String text ? text.getBytes(UTF_8) : value)
+                        .toArray());
+    }
+}

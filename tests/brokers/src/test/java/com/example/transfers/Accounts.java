@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+import org.springframework.jdbc.support.KeyHolder;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -52,10 +54,11 @@ class Accounts {
         database.sql("UPDATE accounts SET balance = balance + ? WHERE id = ?")
                 .params(amount, account)
                 .update();
-        return database.sql("INSERT INTO bookings (transfer, amount) VALUES (?, ?) RETURNING id")
+        KeyHolder booking = new GeneratedKeyHolder();
+        database.sql("INSERT INTO bookings (transfer, amount) VALUES (?, ?)")
                 .params(transfer, amount)
-                .query(Long.class)
-                .single();
+                .update(booking, "id");
+        return booking.getKey().longValue();
     }
 
     private static void holdIfAsked(String point) {

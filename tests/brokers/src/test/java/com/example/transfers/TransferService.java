@@ -58,11 +58,13 @@ public class TransferService {
 
     /** The id is random, so that a start which has survived its rollback would be a second workflow. */
     private static boolean startNext(JdbcClient database, BlockingWorkflowClient workflows) {
-        Optional<Transfer> next = database.sql("""
-                UPDATE transfers SET started = true
-                WHERE id = (SELECT id FROM transfers WHERE NOT started LIMIT 1 FOR UPDATE SKIP LOCKED)
-                RETURNING id, source, target, amount\
-                """).query(Transfer.class).optional();
+        Optional<Transfer> next = database.sql(
+                        "SELECT id, source, target, amount FROM transfers WHERE NOT started LIMIT 1 FOR UPDATE SKIP LOCKED")
+                .query(Transfer.class)
+                .optional();
+        next.ifPresent(transfer -> database.sql("UPDATE transfers SET started = true WHERE id = ?")
+                .param(transfer.id())
+                .update());
         next.ifPresent(transfer -> workflows.start(
                 TransferWorkflow.class, StartOptions.withRandomId(), workflow -> workflow.run(transfer)));
         return next.isPresent();

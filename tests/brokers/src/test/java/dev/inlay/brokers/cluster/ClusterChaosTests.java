@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Three instances of order-service and their database under load, through each kind of fault once. With {@code
@@ -41,7 +43,7 @@ class ClusterChaosTests {
     @TempDir
     private Path folder;
 
-    private final int databasePort = FreePorts.find();
+    private int databasePort = FreePorts.find();
     private final OrderLoad load = new OrderLoad();
     private final List<OrderService> all = new ArrayList<>();
     private final List<OrderService> running = new ArrayList<>();
@@ -84,6 +86,21 @@ class ClusterChaosTests {
                 "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres",
                 "--inlay.cluster.store=postgresql");
         runFaults("PostgreSQL");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL"})
+    void onMySqlNothingIsLostOrDoneTwice(ChaosDatabase.Kind kind) throws Exception {
+        ChaosDatabase server = kind.start(folder);
+        databasePort = server.port();
+        launcher = () -> {
+            if (database != null) {
+                server.restart();
+            }
+            return server;
+        };
+        properties = server::propertiesAt;
+        runFaults(kind.name());
     }
 
     @Test

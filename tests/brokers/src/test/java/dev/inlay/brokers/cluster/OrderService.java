@@ -2,11 +2,13 @@ package dev.inlay.brokers.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.component.mysql.MySqlStateStoreFactory;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -39,7 +41,8 @@ final class OrderService implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
                 "-cp",
-                application.resolve("classes") + ":" + application.resolve("lib/*"),
+                application.resolve("classes") + ":" + application.resolve("lib/*") + ":"
+                        + placeOf(MySqlStateStoreFactory.class) + ":" + placeOf(org.mariadb.jdbc.Driver.class),
                 "dev.inlay.samples.order.OrderServiceApplication",
                 "--spring.main.sources=" + ObservedJobs.class.getName(),
                 "--server.address=127.0.0.1",
@@ -47,6 +50,12 @@ final class OrderService implements AutoCloseable {
                 "--inlay.host-address=127.0.0.1"));
         command.addAll(properties.apply(database.port()));
         process = ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve("log.txt"));
+    }
+
+    /** The sample lacks the components for MySQL. */
+    private static Path placeOf(Class<?> type) {
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     /** Unpacks the sample into a folder, and adds the jobs. */

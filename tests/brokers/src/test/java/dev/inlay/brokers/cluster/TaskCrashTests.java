@@ -3,7 +3,6 @@ package dev.inlay.brokers.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.brokers.PostgresServer;
 import dev.inlay.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Three processes of {@link TaskWorker} on PostgreSQL. */
+/** Three processes of {@link TaskWorker} on one database. */
 class TaskCrashTests {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -28,12 +29,15 @@ class TaskCrashTests {
 
     private record Event(String kind, int id, Instant at) {}
 
-    @Test
-    void noTaskIsLostAndTheLimitsHoldWhenAnInstanceIsKilled(@TempDir Path folder) throws Exception {
-        try (PostgresServer postgres = PostgresServer.start()) {
-            new JdbcTemplate(postgres.database("postgres")).execute("create table ready ()");
+    @ParameterizedTest
+    @EnumSource
+    void noTaskIsLostAndTheLimitsHoldWhenAnInstanceIsKilled(ChaosDatabase.Kind kind, @TempDir Path folder)
+            throws Exception {
+        try (ChaosDatabase database = kind.start(folder)) {
+            new JdbcTemplate(new DriverManagerDataSource(database.jdbcUrl()))
+                    .execute("create table ready (worker int)");
             try {
-                IntStream.range(0, 3).forEach(index -> workers.add(start(postgres, folder, index)));
+                IntStream.range(0, 3).forEach(index -> workers.add(start(database, folder, index)));
                 workers.forEach(worker -> worker.awaitReady(
                         () -> !events(List.of(worker), "enqueued").isEmpty()));
                 ChildProcess victim = await().atMost(LIMIT)
@@ -60,16 +64,15 @@ class TaskCrashTests {
         }
     }
 
-    private static ChildProcess start(PostgresServer postgres, Path folder, int index) {
-        List<String> command = ChildProcess.javaCommand(
+    private static ChildProcess start(ChaosDatabase database, Path folder, int index) {
+        List<String> command = new ArrayList<>(ChildProcess.javaCommand(
                 List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dworker=" + index),
                 TaskWorker.class,
                 "--spring.application.name=tasks",
                 "--spring.main.web-application-type=none",
-                "--spring.datasource.url=" + postgres.jdbcUrl("postgres"),
-                "--inlay.cluster.store=postgresql",
                 "--inlay.host-address=127.0.0.1",
-                "--spring.main.keep-alive=true");
+                "--spring.main.keep-alive=true"));
+        command.addAll(database.properties());
         return ChildProcess.start(command, Map.of("HOME", folder.toString()), folder.resolve(index + ".log"));
     }
 

@@ -29,7 +29,7 @@ class TaskWorker {
         BlockingJobClient jobs = application.getBean(JobClient.class).blocking();
         JdbcTemplate sql = application.getBean(JdbcTemplate.class);
         int first = 1_000 * Integer.getInteger("worker", 0);
-        sql.update("insert into ready default values");
+        sql.update("insert into ready values (?)", first);
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> sql.queryForList("select 1 from ready").size() == 3);
         application.getBean(TransactionTemplate.class).executeWithoutResult(status -> {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.example.transfers.TransferService;
-import dev.inlay.brokers.PostgresServer;
 import dev.inlay.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,8 +16,9 @@ import java.util.Map;
 import java.util.Random;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -51,7 +51,7 @@ class TransferChaosTests {
     private final long[] balances = new long[ACCOUNTS];
     private int transfers;
 
-    private PostgresServer postgres;
+    private ChaosDatabase server;
     private SingleConnectionDataSource connection;
     private JdbcTemplate database;
     private Instant lastTransfer;
@@ -74,13 +74,14 @@ class TransferChaosTests {
                     .forEach(System.out::println);
         }
         connection.destroy();
-        postgres.close();
+        server.close();
     }
 
-    @Test
-    void everyBalanceIsExactAfterKills() throws Exception {
-        postgres = PostgresServer.start();
-        connection = new SingleConnectionDataSource(postgres.jdbcUrl("postgres"), true);
+    @ParameterizedTest
+    @EnumSource
+    void everyBalanceIsExactAfterKills(ChaosDatabase.Kind kind) throws Exception {
+        server = kind.start(folder);
+        connection = new SingleConnectionDataSource(server.jdbcUrl(), true);
         database = new JdbcTemplate(connection);
         createTables();
         for (int i = 0; i < 3; i++) {
@@ -119,8 +120,10 @@ class TransferChaosTests {
 
     private void createTables() {
         database.execute("CREATE TABLE accounts (id INT PRIMARY KEY, balance BIGINT NOT NULL)");
-        database.update("INSERT INTO accounts SELECT id, 0 FROM generate_series(0, ?) AS id", ACCOUNTS - 1);
-        database.execute("CREATE TABLE bookings (id BIGSERIAL PRIMARY KEY, transfer INT, amount INT)");
+        for (int id = 0; id < ACCOUNTS; id++) {
+            database.update("INSERT INTO accounts VALUES (?, 0)", id);
+        }
+        database.execute("CREATE TABLE bookings (id SERIAL PRIMARY KEY, transfer INT, amount INT)");
         database.execute("CREATE TABLE transfers (id INT PRIMARY KEY, source INT, target INT, amount INT,"
                 + " started BOOLEAN DEFAULT false, debit BIGINT)");
     }
@@ -135,16 +138,15 @@ class TransferChaosTests {
 
     private void launch() throws IOException {
         Path home = Files.createTempDirectory(folder, "instance");
-        List<String> command = ChildProcess.javaCommand(
+        List<String> command = new ArrayList<>(ChildProcess.javaCommand(
                 JVM,
                 TransferService.class,
                 "--spring.application.name=transfers",
-                "--spring.datasource.url=" + postgres.jdbcUrl("postgres"),
                 "--inlay.isolated=false",
-                "--inlay.cluster.store=postgresql",
                 "--inlay.workflows.compact-history=true",
                 "--inlay.cluster.init-timeout=3m",
-                "--inlay.host-address=127.0.0.1");
+                "--inlay.host-address=127.0.0.1"));
+        command.addAll(server.properties());
         Instance instance =
                 new Instance(ChildProcess.start(command, Map.of("HOME", home.toString()), home.resolve("log")), home);
         all.add(instance);
@@ -175,7 +177,12 @@ class TransferChaosTests {
             int source = random.nextInt(ACCOUNTS);
             int target = (source + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
             int amount = 1 + random.nextInt(1_000);
-            database.update("INSERT INTO transfers VALUES (?, ?, ?, ?)", ++transfers, source, target, amount);
+            database.update(
+                    "INSERT INTO transfers (id, source, target, amount) VALUES (?, ?, ?, ?)",
+                    ++transfers,
+                    source,
+                    target,
+                    amount);
             balances[source] -= amount;
             balances[target] += amount;
         }

@@ -3,7 +3,6 @@ package dev.inlay.brokers.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inlay.brokers.PostgresServer;
 import dev.inlay.brokers.cluster.WorkflowLoad.Start;
 import dev.inlay.protocol.internal.workflow.GetInstanceRequest;
 import dev.inlay.protocol.internal.workflow.GetInstanceResponse;
@@ -26,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Three instances run workflows through a rolling restart, SIGSTOP, kill -9 and a crash of their database. Each fault hits while activities
@@ -80,13 +81,12 @@ class WorkflowChaosTests {
         server.close();
     }
 
-    @Test
-    void onPostgresNoneIsLostOrStuck() throws Exception {
-        PostgresServer postgres = PostgresServer.start();
-        server = postgres;
-        List<String> properties =
-                List.of("--spring.datasource.url=" + postgres.jdbcUrl("postgres"), "--inlay.cluster.store=postgresql");
-        database = new Database("PostgreSQL", postgres.port(), properties, postgres::kill, postgres::restart);
+    @ParameterizedTest
+    @EnumSource
+    void onSqlNoneIsLostOrStuck(ChaosDatabase.Kind kind) throws Exception {
+        ChaosDatabase sql = kind.start(folder);
+        server = sql;
+        database = new Database(kind.name(), sql.port(), sql.propertiesAt(sql.port()), sql::kill, sql::restart);
         runFaults("fast");
     }
 

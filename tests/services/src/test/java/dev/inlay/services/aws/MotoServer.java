@@ -3,7 +3,7 @@ package dev.inlay.services.aws;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.internal.http.HttpServers;
-import dev.inlay.services.ServerPrograms;
+import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.inlay.services.llm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.services.ServerPrograms;
+import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.time.TimeSource;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -11,6 +11,8 @@ import dev.inlay.state.internal.IndexUnusableException;
 import dev.inlay.state.internal.IndexedStore;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.Failover;
+import dev.inlay.testkit.internal.server.MySqlServer;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.testkit.internal.workflow.SharedWorkflowIndex;
 import dev.inlay.testkit.internal.workflow.WorkflowIndexRules;
 import dev.inlay.testkit.process.TcpProxy;
@@ -40,7 +42,7 @@ class MySqlStateStoreKitTests extends StateStoreKit implements WorkflowIndexRule
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException, InterruptedException {
-        other = new MySqlServer(folder, false);
+        other = new MySqlServer(Vendor.MARIADB, folder, false);
         address = TcpProxy.to(SERVER.port());
         for (MySqlServer each : List.of(SERVER, other)) {
             StateStore store = each.manifest("kit").create(StateStore.class);

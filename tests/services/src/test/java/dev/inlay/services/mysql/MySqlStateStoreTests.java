@@ -13,6 +13,7 @@ import dev.inlay.state.StateStoreUnavailableException;
 import dev.inlay.state.StoreGet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.process.TcpProxy;
 import dev.inlay.testkit.redis.TestCertificate;
 import dev.inlay.time.TimeSource;

@@ -14,6 +14,7 @@ import dev.inlay.state.StoreGet;
 import dev.inlay.state.StoreGetResult;
 import dev.inlay.state.StoredValue;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.internal.server.MySqlServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.inlay.services.s3;
 
-import dev.inlay.services.ServerPrograms;
 import dev.inlay.testkit.binding.Restart;
+import dev.inlay.testkit.internal.server.ServerPrograms;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.TestCertificate;

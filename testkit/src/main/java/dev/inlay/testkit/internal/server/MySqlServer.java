@@ -1,8 +1,7 @@
-package dev.inlay.services.mysql;
+package dev.inlay.testkit.internal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.services.ServerPrograms;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
@@ -16,27 +15,45 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A server of MariaDB, or of MySQL if {@code -Dtest.mysqld} has the path of that program. Its defaults are unfavourable: Latin-1, no strict
- * mode, no backslash escapes, and a time zone other than UTC.
+ * A server of MariaDB or MySQL. Its defaults are unfavourable: Latin-1, no strict mode, no backslash escapes, repeatable read, and a time
+ * zone other than UTC.
  */
 public final class MySqlServer implements AutoCloseable {
 
-    static final String PASSWORD = "s3/cr@t:pw";
+    public static final String PASSWORD = "s3/cr@t:pw";
 
-    private static final String MYSQLD = System.getProperty("test.mysqld", "");
-    private static @Nullable MySqlServer shared;
+    private static final Map<Vendor, MySqlServer> SHARED = new EnumMap<>(Vendor.class);
+    private static final AtomicInteger DATABASES = new AtomicInteger();
 
+    /** Who makes a server, or a driver. */
+    public enum Vendor {
+        MARIADB,
+        MYSQL;
+
+        /** For the driver of this vendor, and the user {@code shop}. */
+        public String url(int port, String database) {
+            return "jdbc:" + name().toLowerCase(Locale.ROOT) + "://127.0.0.1:" + port + "/" + database
+                    + "?allowPublicKeyRetrieval=true&user=shop&password=" + PASSWORD;
+        }
+    }
+
+    private final Vendor vendor;
     private final int port = FreePorts.find();
     private final Path folder;
     private final List<String> command = new ArrayList<>();
     private ChildProcess process;
 
-    MySqlServer(Path folder, boolean hasTls) throws IOException, InterruptedException {
+    /** @param options of the server, which replace those of this class */
+    public MySqlServer(Vendor vendor, Path folder, boolean hasTls, String... options)
+            throws IOException, InterruptedException {
+        this.vendor = vendor;
         this.folder = folder;
         List<String> common = List.of(
                 "--no-defaults",
@@ -44,7 +61,7 @@ public final class MySqlServer implements AutoCloseable {
                 "--datadir=" + folder.resolve("data"),
                 "--innodb-flush-log-at-trx-commit=2");
         install(common);
-        command.add(MYSQLD.isEmpty() ? ServerPrograms.find("mariadbd") : MYSQLD);
+        command.add(vendor == Vendor.MARIADB ? ServerPrograms.find("mariadbd") : ServerPrograms.find("mysqld"));
         command.addAll(common);
         command.addAll(List.of(
                 "--bind-address=127.0.0.1",
@@ -54,8 +71,10 @@ public final class MySqlServer implements AutoCloseable {
                 "--sql-mode=NO_BACKSLASH_ESCAPES",
                 "--default-time-zone=+09:00",
                 "--max-allowed-packet=4M"));
-        if (!MYSQLD.isEmpty()) {
-            command.addAll(List.of("--mysqlx=off", "--skip-log-bin"));
+        if (vendor == Vendor.MYSQL) {
+            // The driver sends texts as digits when backslashes do not escape.
+            command.addAll(
+                    List.of("--max-allowed-packet=8M", "--mysqlx=off", "--skip-log-bin", "--performance-schema=off"));
         }
         if (hasTls) {
             TestCertificate certificate = TestCertificate.create();
@@ -63,32 +82,52 @@ public final class MySqlServer implements AutoCloseable {
             command.add("--ssl-cert=" + Files.writeString(folder.resolve("cert.pem"), certificate.certificate()));
             command.add("--ssl-key=" + Files.writeString(folder.resolve("key.pem"), certificate.key()));
         } else {
-            command.add(MYSQLD.isEmpty() ? "--skip-ssl" : "--tls-version=");
+            command.add(vendor == Vendor.MARIADB ? "--skip-ssl" : "--tls-version=");
         }
+        command.addAll(List.of(options));
         process = start();
         execute("CREATE USER shop@'%' IDENTIFIED BY '" + PASSWORD + "'");
         execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX ON *.* TO shop@'%'");
     }
 
+    /** The {@linkplain #shared(Vendor) shared} MariaDB. */
+    public static MySqlServer shared() {
+        return shared(Vendor.MARIADB);
+    }
+
     /** A server with TLS that runs until the tests end. */
-    public static synchronized MySqlServer shared() {
-        if (shared == null) {
+    public static synchronized MySqlServer shared(Vendor vendor) {
+        return SHARED.computeIfAbsent(vendor, absent -> {
             try {
                 Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
-                shared = new MySqlServer(Files.createTempDirectory(target, "mysql"), true);
+                MySqlServer server = new MySqlServer(vendor, Files.createTempDirectory(target, "mysql"), true);
+                Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+                return server;
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException(e);
             }
-            Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
-        }
-        return shared;
+        });
+    }
+
+    /** Creates an empty database, and returns its name. */
+    public String createDatabase() {
+        String name = "shop" + DATABASES.incrementAndGet();
+        execute("CREATE DATABASE " + name);
+        return name;
+    }
+
+    /** For the driver of the server's vendor. */
+    public String jdbcUrl(String database) {
+        return vendor.url(port, database);
     }
 
     private void install(List<String> common) throws IOException, InterruptedException {
         List<String> install = new ArrayList<>(common);
-        install.add(0, MYSQLD.isEmpty() ? ServerPrograms.find("mariadb-install-db") : MYSQLD);
+        install.add(
+                0,
+                vendor == Vendor.MARIADB ? ServerPrograms.find("mariadb-install-db") : ServerPrograms.find("mysqld"));
         install.addAll(
-                MYSQLD.isEmpty()
+                vendor == Vendor.MARIADB
                         ? List.of("--auth-root-authentication-method=normal", "--skip-test-db", "--skip-name-resolve")
                         : List.of("--initialize-insecure"));
         Path log = folder.resolve("install.log");
@@ -96,7 +135,10 @@ public final class MySqlServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        assertThat(installing.waitFor()).as(Files.readString(log)).isZero();
+        // Debian's MariaDB has a program with the name mysqld, too, which fails here.
+        assertThat(installing.waitFor())
+                .as("%s (expected: the program of %s, as CONTRIBUTING.md says)", Files.readString(log), vendor)
+                .isZero();
     }
 
     private ChildProcess start() {
@@ -112,9 +154,14 @@ public final class MySqlServer implements AutoCloseable {
     }
 
     /** Kills the server, and starts it again. */
-    void restart(Runnable meanwhile) {
+    public void restart(Runnable meanwhile) {
         close();
         meanwhile.run();
+        startAgain();
+    }
+
+    /** Starts the server after {@link #close}, with its data. */
+    public void startAgain() {
         FreePorts.awaitFree(port);
         process = start();
     }
@@ -123,7 +170,7 @@ public final class MySqlServer implements AutoCloseable {
         return port;
     }
 
-    Path authority() {
+    public Path authority() {
         return folder.resolve("authority.pem");
     }
 
@@ -131,14 +178,14 @@ public final class MySqlServer implements AutoCloseable {
         return "shop:" + PASSWORD + "@tcp(127.0.0.1:" + port + ")/";
     }
 
-    TestManifest manifest(String schema) {
+    public TestManifest manifest(String schema) {
         return TestManifest.of("state.mysql")
                 .with("connectionString", dsn(port))
                 .with("schemaName", schema);
     }
 
     /** A connection of the administrator. */
-    Connection connect() throws SQLException {
+    public Connection connect() throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:mariadb://127.0.0.1:" + port + "/?user=root&allowMultiQueries=true&allowPublicKeyRetrieval=true");
     }
@@ -164,6 +211,7 @@ public final class MySqlServer implements AutoCloseable {
         }
     }
 
+    /** Kills the server. */
     @Override
     public void close() {
         process.handle().destroyForcibly();

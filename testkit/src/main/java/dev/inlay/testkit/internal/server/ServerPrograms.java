@@ -1,4 +1,4 @@
-package dev.inlay.services;
+package dev.inlay.testkit.internal.server;
 
 import java.io.File;
 import java.nio.file.Files;

@@ -12,11 +12,14 @@ public final class MySqlProbes {
     public static final String IS_WRITABLE =
             "concat(@@global.read_only, @@global.innodb_read_only) in ('00', 'OFF0', '0OFF', 'OFFOFF')";
 
+    /** A text that tells the server from others. */
+    public static final String SERVER = "concat_ws('/', hex(@@hostname), @@port, @@server_id, hex(@@datadir))";
+
     /**
      * A text that changes with a failover or a restart, after which the last commits may be missing. No variable has the time of the
-     * start, but the upper bits of {@code uuid_short()} do.
+     * start, but the upper bits of {@code uuid_short()} do. They also change after 16 million calls, so it is not for frequent use.
      */
-    public static final String SERVER_RUN = "concat_ws('/', hex(@@hostname), @@port, @@server_id, uuid_short() >> 24)";
+    public static final String SERVER_RUN = "concat(" + SERVER + ", '/', uuid_short() >> 24)";
 
     /** The error code of a write to a read-only server. */
     public static final int READ_ONLY = 1290;
@@ -34,10 +37,5 @@ public final class MySqlProbes {
             throw readOnly();
         }
         return session;
-    }
-
-    /** A list of so many markers, in parentheses. */
-    public static String markers(int count) {
-        return "(?" + ", ?".repeat(count - 1) + ")";
     }
 }

@@ -37,6 +37,7 @@ public final class Session implements AutoCloseable {
     private boolean batchesInserts = true;
     private TransactionControl transactions = TransactionControl.OF_DRIVER;
     private boolean isInTransaction;
+    private @Nullable String validation;
     private long maxPacket = Long.MAX_VALUE;
     private Origin origin = new Origin("", "");
     private @Nullable String process;
@@ -364,10 +365,22 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /** Replaces the driver's own test of an idle connection. */
+    public void validateWith(String query) {
+        this.validation = query;
+    }
+
     /** Asks the server, and waits for a second at most. */
     boolean responds() {
         try {
-            return connection.isValid(1);
+            if (validation == null) {
+                return connection.isValid(1);
+            }
+            Duration usual = Duration.ofMillis(connection.getNetworkTimeout());
+            limitResponseTime(Duration.ofSeconds(1));
+            execute(validation);
+            limitResponseTime(usual);
+            return true;
         } catch (SQLException e) {
             return false;
         }

@@ -4,10 +4,12 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.JdbcUrl;
 import dev.inlay.internal.sql.Session;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 
@@ -20,17 +22,30 @@ record ApplicationLogin(ConnectionSource source, Duration timeout) implements Lo
 
     /** What the statements rely on. A driver ignores the names that only the other one has. */
     private static final Map<String, String> REQUIRED = Map.of(
-            "useAffectedRows", "false",
+            "useAffectedRows",
+            "false",
             // A connection that the driver has replaced would lack the settings of the session.
-            "autoReconnect", "false",
-            "autoReconnectForPools", "false",
-            "transactionReplay", "false",
+            "autoReconnect",
+            "false",
+            "autoReconnectForPools",
+            "false",
+            "transactionReplay",
+            "false",
+            // MySQL's driver would return to the first of several hosts in the middle of a transaction.
+            "queriesBeforeRetrySource",
+            "0",
+            "secondsBeforeRetrySource",
+            "0",
             // Many statements have a varying number of markers.
-            "useServerPrepStmts", "false",
+            "useServerPrepStmts",
+            "false",
             // The bulk protocol does not count the rows of each statement.
-            "useBulkStmts", "false",
-            "useBulkStmtsForInserts", "false",
-            "characterEncoding", "UTF-8");
+            "useBulkStmts",
+            "false",
+            "useBulkStmtsForInserts",
+            "false",
+            "characterEncoding",
+            "UTF-8");
 
     /** These tune the application's own statements. */
     private static final Set<String> DROPPED = Set.of(
@@ -60,6 +75,7 @@ record ApplicationLogin(ConnectionSource source, Duration timeout) implements Lo
             // A data source ignores the properties.
             session.limitResponseTime(timeout);
             checkEncoding(session);
+            checkRowCounts(session);
             for (String statement : login.initSql()) {
                 session.execute(statement);
             }
@@ -85,6 +101,20 @@ record ApplicationLogin(ConnectionSource source, Duration timeout) implements Lo
         properties.setProperty(
                 "rewriteBatchedStatements", Boolean.toString(!login.url().contains(":mariadb:")));
         return properties;
+    }
+
+    /** Only the URL of the connection tells which settings a data source has. */
+    private static void checkRowCounts(Session session) throws SQLException {
+        DatabaseMetaData driver = session.connection().getMetaData();
+        Map<String, String> settings = new JdbcUrl(Objects.requireNonNullElse(driver.getURL(), "")).parameters();
+        if (Boolean.parseBoolean(settings.get("useAffectedRows"))) {
+            throw new InvalidComponentException(
+                    "the application's DataSource has useAffectedRows=true, which Inlay cannot"
+                            + " override in a data source of the driver (cure: remove that setting, or set the metadata field 'connectionString')");
+        }
+        if (driver.getDriverName().contains("MariaDB") && !"false".equals(settings.get("useBulkStmtsForInserts"))) {
+            session.sendInsertsSingly();
+        }
     }
 
     private void checkEncoding(Session session) throws SQLException {

@@ -110,6 +110,12 @@ record ConnectionSettings(
                 ignored);
     }
 
+    /** How long a statement waits for a lock: as the connection string says, or else until its caller has given up. */
+    LockTimeout lockTimeout() {
+        String seconds = dsn.parameters().getOrDefault("innodb_lock_wait_timeout", "");
+        return seconds.matches("\\d{1,10}") ? new LockTimeout(Long.parseLong(seconds)) : LockTimeout.after(readTimeout);
+    }
+
     private static Tls tls(String value) {
         return switch (value) {
             case "false", "0" -> Tls.OFF;

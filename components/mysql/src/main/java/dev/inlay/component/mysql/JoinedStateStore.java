@@ -3,6 +3,8 @@ package dev.inlay.component.mysql;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
+import dev.inlay.state.StoreDelete;
+import dev.inlay.state.StoreOperation;
 import dev.inlay.state.internal.SqlTransaction;
 import java.sql.SQLException;
 import reactor.core.publisher.Mono;
@@ -41,6 +43,7 @@ final class JoinedStateStore extends StateOperations {
     @Override
     Mono<Void> write(StateChange change) {
         return read(0, session -> {
+                    lockKeysThatMayBeAbsent(session, change);
                     if (change.isOneOperation()) {
                         return change.applyTo(table, session);
                     }
@@ -53,6 +56,15 @@ final class JoinedStateStore extends StateOperations {
                     }
                 })
                 .then();
+    }
+
+    /** At repeatable read, a change that finds no row locks the gap, and with it the other new keys there. */
+    private void lockKeysThatMayBeAbsent(Session session, StateChange change) throws SQLException {
+        for (StoreOperation each : change.operations()) {
+            if ((each instanceof StoreDelete || each.etag() != null) && table.canHold(each.key())) {
+                table.lockEvenIfAbsent(session, each.key());
+            }
+        }
     }
 
     private static void undo(Session session, Exception cause) {

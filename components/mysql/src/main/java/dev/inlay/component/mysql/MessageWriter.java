@@ -1,5 +1,6 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
@@ -63,7 +64,7 @@ record MessageWriter(MessageSchema schema) {
     Set<Integer> insert(Session session, List<NewMessage> messages) throws SQLException {
         Object[] topics = messages.stream().map(NewMessage::topic).distinct().toArray();
         List<Group> groups = session.query(
-                "select topic, id from " + schema.groups() + " where topic in " + MySqlProbes.markers(topics.length),
+                "select topic, id from " + schema.groups() + " where topic in " + MySqlKeys.markers(topics.length),
                 row -> new Group(row.require(0, String.class), row.require(1, Integer.class)),
                 topics);
         Map<String, List<Group>> byTopic = groups.stream().collect(Collectors.groupingBy(Group::topic));
@@ -140,8 +141,11 @@ record MessageWriter(MessageSchema schema) {
     private long delete(Session session, List<Long> ids, String condition) throws SQLException {
         return ids.isEmpty()
                 ? 0
-                : session.update("delete " + schema.messages() + " from " + schema.messagesBy("primary")
-                        + MessageSchema.withIds(ids) + condition);
+                : session.update(MySqlKeys.delete(
+                                schema.messages(),
+                                "id",
+                                ids.stream().map(String::valueOf).toList())
+                        + condition);
     }
 
     private long postpone(Session session, Map<Long, Duration> pauses) throws SQLException {
@@ -162,6 +166,6 @@ record MessageWriter(MessageSchema schema) {
         List<Long> ids = session.query(
                 "select id from " + schema.messagesBy("by_expiry") + " where " + isExpired + " limit " + limit,
                 row -> row.require(0, Long.class));
-        return delete(session, ids, " and " + isExpired);
+        return delete(session, ids, " where " + isExpired);
     }
 }

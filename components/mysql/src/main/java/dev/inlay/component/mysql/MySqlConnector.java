@@ -25,11 +25,13 @@ record MySqlConnector(Login login, @Nullable String schema, Duration timeout, Du
      * Without strict mode the server would cut keys and change their characters. The mode for backslashes stays, because MySQL's driver
      * has read it at the login and escapes values by it. UTC has no hour that occurs twice.
      */
-    private static final String SESSION = """
-            SET sql_mode = IF(FIND_IN_SET('NO_BACKSLASH_ESCAPES', @@sql_mode),
-                'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_BACKSLASH_ESCAPES', 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION'),
-              time_zone = '+00:00', autocommit = 1, completion_type = 'NO_CHAIN', sql_safe_updates = 0,
-              sql_select_limit = 18446744073709551615""";
+    static final String MODE_AND_ZONE = """
+            sql_mode = IF(FIND_IN_SET('NO_BACKSLASH_ESCAPES', @@sql_mode),
+              'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_BACKSLASH_ESCAPES', 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION'),
+            time_zone = '+00:00'""";
+
+    private static final String SESSION = "SET " + MODE_AND_ZONE
+            + ", autocommit = 1, completion_type = 'NO_CHAIN', sql_safe_updates = 0, sql_select_limit = 18446744073709551615";
 
     private record Variables(long maxPacket, long waitTimeout, boolean isMariaDb, boolean hasDatabase) {}
 
@@ -57,6 +59,13 @@ record MySqlConnector(Login login, @Nullable String schema, Duration timeout, Du
             session.limitPacket(Math.min(session.maxPacket(), variables.maxPacket()));
             MySqlProbes.checkWritable(session);
             Transactions.install(session, variables.isMariaDb(), idleTransactionTimeout, variables.waitTimeout());
+            // With several hosts, MariaDB's driver answers a ping by connecting again, to a session without these
+            // settings.
+            session.validateWith("SELECT 1");
+            if (variables.isMariaDb()) {
+                // It would turn a long list of keys into a join, which reads the whole table.
+                session.execute("SET in_predicate_conversion_threshold = 0");
+            }
             if (schema != null) {
                 useSchema(session, schema);
             } else if (!variables.hasDatabase()) {

@@ -37,6 +37,9 @@ final class MySqlException extends InlayException implements PermanentFailure {
     /** A refused command, column or database, and a table or column that does not exist. */
     private static final Set<Integer> NO_TABLE_OR_RIGHT = Set.of(1142, 1143, 1044, 1146, 1054);
 
+    /** MariaDB's driver has replaced a lost connection, and does not know what became of the statement. */
+    private static final String RECONNECTED = "25S03";
+
     private static final int DUPLICATE_KEY = 1062;
     private static final int INVALID_TIME = 1292;
 
@@ -61,6 +64,7 @@ final class MySqlException extends InlayException implements PermanentFailure {
             return Fault.READ_ONLY;
         }
         boolean isDisconnected = String.valueOf(error.getSQLState()).startsWith("08")
+                || RECONNECTED.equals(error.getSQLState())
                 || ErrorMessages.rootCause(error) instanceof IOException
                 || DISCONNECTED.contains(code);
         return isDisconnected ? Fault.DISCONNECTED : Fault.OTHER;

@@ -1,5 +1,6 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
@@ -83,9 +84,8 @@ record MySqlLocks(String table) implements LockStatements {
                     "select lock_key from " + table + isOld + " limit " + PAGE_ROWS,
                     row -> row.require(0, String.class));
             if (!keys.isEmpty()) {
-                deleted += session.update(
-                        "delete from " + table + isOld + " and lock_key in " + MySqlProbes.markers(keys.size()),
-                        keys.toArray());
+                deleted +=
+                        session.update(MySqlKeys.deleteTexts(table, "lock_key", keys.size()) + isOld, keys.toArray());
             }
             if (keys.size() < PAGE_ROWS) {
                 break;

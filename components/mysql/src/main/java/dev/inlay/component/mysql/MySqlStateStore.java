@@ -122,7 +122,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
     /** Asks for each call, because a connection of the application can lead to another database each time. */
     @Override
     public Mono<StateStore> join(SqlTransaction transaction) {
-        // The store's server may have restarted or failed over since it was asked.
+        // The store's server may have failed over since it was asked.
         Mono<String> current = Mono.defer(() -> transaction.await(reads.read(CallerSession::place)))
                 .doOnNext(found -> place = found);
         return transaction

@@ -32,11 +32,9 @@ final class Server implements SqlServer {
     private final boolean countsFoundRows;
     private final TimeSource time;
 
-    /** @param readTimeout for each response */
-    Server(SharedPools.Share<MySqlConnector> share, Duration readTimeout, boolean countsFoundRows, TimeSource time) {
+    Server(SharedPools.Share<MySqlConnector> share, LockTimeout lockTimeout, boolean countsFoundRows, TimeSource time) {
         this.share = share;
-        this.database = new Database(
-                share.pool(), LockTimeout.after(readTimeout), share.context().timeout());
+        this.database = new Database(share.pool(), lockTimeout, share.context().timeout());
         this.countsFoundRows = countsFoundRows;
         this.time = time;
     }

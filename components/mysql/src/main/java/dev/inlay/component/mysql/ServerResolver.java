@@ -85,7 +85,8 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
         if (connectionString == null) {
             Login login = new ApplicationLogin(source(), timeout);
             String schema = schemaName == null ? null : checked("schemaName", schemaName);
-            return server(context, new MySqlConnector(login, schema, timeout, idleTimeout), timeout, true);
+            return server(
+                    context, new MySqlConnector(login, schema, timeout, idleTimeout), LockTimeout.after(timeout), true);
         }
         Dsn dsn = Dsn.parse(connectionString);
         ConnectionSettings settings = ConnectionSettings.of(dsn, metadata.find("pemPath"), timeout);
@@ -100,11 +101,11 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
         }
         MySqlConnector connector =
                 new MySqlConnector(new DsnLogin(settings, schema, isShared), schema, timeout, idleTimeout);
-        return server(context, connector, settings.readTimeout(), isShared);
+        return server(context, connector, settings.lockTimeout(), isShared);
     }
 
     private static Server server(
-            ComponentContext context, MySqlConnector connector, Duration readTimeout, boolean isShared) {
+            ComponentContext context, MySqlConnector connector, LockTimeout lockTimeout, boolean isShared) {
         int size = context.metadata().number("maxConns", CONNECTIONS);
         PoolKey key = new PoolKey(
                 connector,
@@ -114,7 +115,7 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
         Supplier<SharedPools.Share<MySqlConnector>> pool = () -> SharedPools.Share.exclusive(
                 connector, new ConnectionPool(name, connector, key.size(), key.maxIdleTime(), context.time()));
         return new Server(
-                isShared ? POOLS.acquire(context.app(), key, pool) : pool.get(), readTimeout, isShared, context.time());
+                isShared ? POOLS.acquire(context.app(), key, pool) : pool.get(), lockTimeout, isShared, context.time());
     }
 
     private ConnectionSource source() {

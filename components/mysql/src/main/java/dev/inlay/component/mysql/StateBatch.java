@@ -1,6 +1,6 @@
 package dev.inlay.component.mysql;
 
-import dev.inlay.internal.sql.MySqlProbes;
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
@@ -51,6 +51,9 @@ final class StateBatch {
 
     /** Empty for a key that is deleted. Sorted, so that transactions lock keys in the same order. */
     private final Map<String, Optional<Present>> changed = new TreeMap<>();
+
+    /** The last write of each key, also of one that is deleted afterwards. */
+    private final Map<String, Present> written = new HashMap<>();
 
     StateBatch(StateTable table) {
         this.table = table;
@@ -103,10 +106,10 @@ final class StateBatch {
             return;
         }
         String value =
-                withValue.isEmpty() ? "NULL" : "IF(id IN " + MySqlProbes.markers(withValue.size()) + ", value, NULL)";
+                withValue.isEmpty() ? "NULL" : "IF(id IN " + MySqlKeys.markers(withValue.size()) + ", value, NULL)";
         session.queryWhile(
                 "SELECT " + value + ", " + StateTable.OTHER_COLUMNS + ", " + StateTable.IS_LIVE + " FROM "
-                        + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN " + MySqlProbes.markers(conditional.size())
+                        + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN " + MySqlKeys.markers(conditional.size())
                         + " FOR UPDATE",
                 row -> {
                     StateTable.Entry entry = StateTable.entry(row);
@@ -127,6 +130,7 @@ final class StateBatch {
 
     private Optional<RuntimeException> decide(StateChange change) {
         Map<String, Optional<Present>> own = new HashMap<>();
+        Map<String, Present> ownWrites = new HashMap<>();
         for (ExpectedValue each : change.expected()) {
             Present present = present(each.key(), own);
             if (!each.matches(present == null ? null : present.value().get())) {
@@ -141,9 +145,12 @@ final class StateBatch {
             if (!isMet) {
                 return Optional.of(new EtagMismatchException(each.key(), each.etag(), null));
             }
-            own.put(each.key(), each instanceof StoreSet set ? Optional.of(written(set)) : Optional.empty());
+            Optional<Present> next = each instanceof StoreSet set ? Optional.of(written(set)) : Optional.empty();
+            own.put(each.key(), next);
+            next.ifPresent(row -> ownWrites.put(each.key(), row));
         }
         changed.putAll(own);
+        written.putAll(ownWrites);
         return Optional.empty();
     }
 
@@ -156,9 +163,17 @@ final class StateBatch {
         List<Present> inserts = new ArrayList<>();
         List<Present> upserts = new ArrayList<>();
         List<String> deletes = new ArrayList<>();
-        changed.forEach((key, last) -> last.ifPresentOrElse(
-                row -> (conditional.contains(key) && !locked.contains(key) ? inserts : upserts).add(row),
-                () -> deletes.add(key)));
+        changed.forEach((key, last) -> {
+            Present row = written.get(key);
+            if (row != null && conditional.contains(key) && !locked.contains(key)) {
+                inserts.add(row);
+            } else {
+                last.ifPresent(upserts::add);
+            }
+            if (last.isEmpty()) {
+                deletes.add(key);
+            }
+        });
         insert(session, inserts, "");
         insert(
                 session,
@@ -168,10 +183,7 @@ final class StateBatch {
         if (deletes.isEmpty()) {
             return;
         }
-        session.update(
-                "DELETE " + table.name() + " FROM " + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN "
-                        + MySqlProbes.markers(deletes.size()),
-                deletes.toArray());
+        session.update(MySqlKeys.deleteTexts(table.name(), "id", deletes.size()), deletes.toArray());
     }
 
     private void insert(Session session, List<Present> rows, String onConflict) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.error.StateError;
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class StateTable {
 
     static final int PAGE_ROWS = 1_000;
+
+    /** So many of the longest keys fit into a packet of 1 MiB. */
+    private static final int EXPIRY_ROWS = 250;
 
     /** Larger values of a bulk read are read one by one, so that a page has at most 4 MiB. */
     private static final int MAX_VALUE_IN_PAGE = 16 << 10;
@@ -217,7 +221,7 @@ final class StateTable {
     }
 
     /** Only rows can be locked. One that this transaction has inserted and deleted keeps others waiting, too. */
-    private void lockEvenIfAbsent(Session session, String key) throws SQLException {
+    void lockEvenIfAbsent(Session session, String key) throws SQLException {
         checkLength(key);
         write(
                 session,
@@ -323,7 +327,17 @@ final class StateTable {
 
     /** Returns whether there may be more. */
     boolean deleteExpired(Session session) throws SQLException {
-        return session.update("DELETE FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + PAGE_ROWS) == PAGE_ROWS;
+        if (!columns.isExact()) {
+            return session.update("DELETE FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + PAGE_ROWS) == PAGE_ROWS;
+        }
+        // Reads first, because a delete would wait for the rows that transactions of the application have locked.
+        List<String> keys = session.query(
+                "SELECT id FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + EXPIRY_ROWS,
+                row -> row.require(0, String.class));
+        if (!keys.isEmpty()) {
+            session.update(MySqlKeys.deleteTexts(table, "id", keys.size()) + " WHERE " + IS_EXPIRED, keys.toArray());
+        }
+        return keys.size() == EXPIRY_ROWS;
     }
 
     private static List<Entry> find(Session session, String sql, String key) throws SQLException {

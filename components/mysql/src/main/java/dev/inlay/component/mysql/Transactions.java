@@ -4,14 +4,16 @@ import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.TransactionControl;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Begins and ends transactions with statements, which takes fewer round trips than the drivers need.
+ * Begins and ends transactions with statements, which can set a timeout in the same round trip.
  *
- * @param afterwards returns the session to auto-commit mode; null if the end of the transaction does that
+ * <p>Not with {@code START TRANSACTION}: a deadlock would end that transaction, and the rest of a batch that the driver has already sent
+ * would be committed.
+ *
+ * @param afterwards returns the session to auto-commit mode
  */
-record Transactions(String begin, @Nullable String afterwards) implements TransactionControl {
+record Transactions(String begin, String afterwards) implements TransactionControl {
 
     /**
      * @param idleTimeout after this time without a statement, the server rolls a transaction back and closes the connection; zero for never
@@ -31,7 +33,7 @@ record Transactions(String begin, @Nullable String afterwards) implements Transa
             session.execute("SET idle_transaction_timeout = " + seconds + ", idle_write_transaction_timeout = "
                     + seconds + ", idle_readonly_transaction_timeout = " + seconds);
         }
-        session.controlTransactions(new Transactions("START TRANSACTION", null));
+        session.controlTransactions(new Transactions("SET autocommit = 0", "SET autocommit = 1"));
     }
 
     @Override
@@ -51,13 +53,11 @@ record Transactions(String begin, @Nullable String afterwards) implements Transa
 
     private void end(Session session, String statement) throws SQLException {
         session.execute(statement);
-        if (afterwards != null) {
-            try {
-                session.execute(afterwards);
-            } catch (SQLException e) {
-                // The transaction has ended as it should, so only the connection is lost.
-                session.close();
-            }
+        try {
+            session.execute(afterwards);
+        } catch (SQLException e) {
+            // The transaction has ended as it should, so only the connection is lost.
+            session.close();
         }
     }
 }

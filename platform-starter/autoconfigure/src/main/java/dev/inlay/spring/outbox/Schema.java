@@ -6,9 +6,12 @@ import dev.inlay.internal.sql.Migrator;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.TableDefinition;
 import dev.inlay.internal.sql.VersionMark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +56,8 @@ final class Schema {
             "mysql", MYSQL_TYPES,
             "mariadb", MYSQL_TYPES,
             "h2", H2_TYPES);
+
+    private static final Pattern INDEX = Pattern.compile("CREATE INDEX (\\w+) ON \\S+( \\(.*\\))");
 
     private final SqlDatabase database;
     private final boolean mayCreate;
@@ -164,11 +169,31 @@ final class Schema {
                     .map(step -> step.stream()
                             .map(statement -> complete(statement, types))
                             .toList())
+                    .map(step -> types.equals(MYSQL_TYPES) ? withInlineIndexes(step) : step)
                     .toList();
             // Version 1 needs no mark, so that the application's own migrations need not write one.
             return new SqlFormat(
                     "the table " + table, VersionMark.rows(table + "_version", "version"), complete, table);
         });
+    }
+
+    /** Each statement commits in MySQL, so a crash after the first would leave a table without its indexes. */
+    private static List<String> withInlineIndexes(List<String> step) {
+        List<String> statements = new ArrayList<>();
+        for (String statement : step) {
+            Matcher index = INDEX.matcher(statement);
+            int last = statements.size() - 1;
+            if (index.matches() && last >= 0 && statements.get(last).startsWith("CREATE TABLE")) {
+                String table = statements.get(last);
+                int end = table.lastIndexOf(')');
+                statements.set(
+                        last,
+                        table.substring(0, end) + ", INDEX " + index.group(1) + index.group(2) + table.substring(end));
+            } else {
+                statements.add(statement);
+            }
+        }
+        return statements;
     }
 
     private String complete(String statement, Map<String, String> types) {

@@ -2,6 +2,7 @@ package dev.inlay.job.internal.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
@@ -120,7 +121,7 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
                     return read.apply(row);
                 },
                 Arrays.copyOf(parameters, last));
-        change(session, "update " + byKey() + " set queue = ? where true", List.of(parameters[last]), keys);
+        inChunks(keys, some -> update(session, "queue = ? where true", List.of(parameters[last]), some));
         return claimed;
     }
 
@@ -159,13 +160,16 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
         return run;
     }
 
-    private String deleteByKey() {
-        return "delete " + scope.jobs() + " from " + byKey();
-    }
-
     @Override
     public long delete(Session session, String condition, Object... parameters) throws SQLException {
-        return changeAll(session, deleteByKey(), List.of(), condition, parameters);
+        return changeAll(session, condition, parameters, keys -> delete(session, keys, condition, parameters));
+    }
+
+    private long delete(Session session, List<Object> keys, String condition, Object... parameters)
+            throws SQLException {
+        return session.update(
+                MySqlKeys.deleteTexts(scope.jobs(), "job_key", keys.size()) + condition,
+                Stream.concat(keys.stream(), Arrays.stream(parameters)).toArray());
     }
 
     @Override
@@ -176,39 +180,47 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
     @Override
     public long deleteFailed(Session session, String query, Object... parameters) throws SQLException {
         List<Object> keys = session.query(query, MySqlJobDialect::text, parameters);
-        return change(session, deleteByKey() + " where queue = 'failed'", List.of(), keys);
+        return inChunks(keys, some -> delete(session, some, " where queue = 'failed'"));
     }
 
     @Override
     public long update(Session session, String assignments, List<Object> values, String condition, Object... parameters)
             throws SQLException {
-        return changeAll(session, "update " + byKey() + " set " + assignments, values, condition, parameters);
+        List<Object> leading =
+                Stream.concat(values.stream(), Arrays.stream(parameters)).toList();
+        return changeAll(
+                session, condition, parameters, keys -> update(session, assignments + condition, leading, keys));
+    }
+
+    /** @param change assignments and a condition */
+    private long update(Session session, String change, List<Object> parameters, List<Object> keys)
+            throws SQLException {
+        return session.update(
+                "update " + byKey() + " set " + change + " and job_key in " + MySqlKeys.markers(keys.size()),
+                Stream.concat(parameters.stream(), keys.stream()).toArray());
+    }
+
+    /** Changes the rows with some keys, and returns their number. */
+    private interface Change {
+        long of(List<Object> keys) throws SQLException;
     }
 
     /** The change must make a row fail the condition. */
-    private long changeAll(Session session, String change, List<Object> values, String condition, Object[] parameters)
-            throws SQLException {
+    private long changeAll(Session session, String condition, Object[] parameters, Change change) throws SQLException {
         String page = "select job_key from " + scope.jobs() + condition + " limit " + KEYS_PER_STATEMENT;
-        List<Object> leading =
-                Stream.concat(values.stream(), Arrays.stream(parameters)).toList();
         long changed = 0;
         List<Object> keys;
         do {
             keys = session.query(page, MySqlJobDialect::text, parameters);
-            changed += change(session, change + condition, leading, keys);
+            changed += inChunks(keys, change);
         } while (keys.size() == KEYS_PER_STATEMENT);
         return changed;
     }
 
-    /** Executes a statement that ends with a condition, for the rows with these keys. */
-    private static long change(Session session, String statement, List<Object> leading, List<Object> keys)
-            throws SQLException {
+    private static long inChunks(List<Object> keys, Change change) throws SQLException {
         long changed = 0;
         for (int from = 0; from < keys.size(); from += KEYS_PER_STATEMENT) {
-            List<Object> some = keys.subList(from, Math.min(from + KEYS_PER_STATEMENT, keys.size()));
-            changed += session.update(
-                    statement + " and job_key in " + MySqlProbes.markers(some.size()),
-                    Stream.concat(leading.stream(), some.stream()).toArray());
+            changed += change.of(keys.subList(from, Math.min(from + KEYS_PER_STATEMENT, keys.size())));
         }
         return changed;
     }
@@ -231,9 +243,9 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
         session.update(
                 insertIgnore() + " select left(job_key, length(job_key) - " + StagedTasks.SUFFIX_LENGTH
                         + "), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data from "
-                        + byKey() + " where job_key in " + MySqlProbes.markers(keys.size()) + " order by created_at",
+                        + byKey() + " where job_key in " + MySqlKeys.markers(keys.size()) + " order by created_at",
                 Stream.concat(Stream.of(parameters[2]), keys.stream()).toArray());
-        return change(session, deleteByKey() + " where true", List.of(), keys);
+        return delete(session, keys, "");
     }
 
     /** Texts are sent as bytes, because the application's connection may have another character set. */

@@ -27,7 +27,7 @@ final class TableAccess {
 
     /** The tables have no ids, and the rights on them cannot be asked for: the user of the same database is taken to have them. */
     private static final String IN_MYSQL = "select 0, 0, concat('`', replace(database(), '`', '``'), '`.', ?), "
-            + MySqlProbes.SERVER_RUN + " from dual where database() is not null";
+            + MySqlProbes.SERVER + " from dual where database() is not null";
 
     private final JobScope scope;
     private final Mono<Place> own;

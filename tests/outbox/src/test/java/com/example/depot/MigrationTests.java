@@ -76,7 +76,7 @@ class MigrationTests {
         useEveryBlock("migrator", "--inlay.defaults=2");
         createdByInlay = structure();
         script = MigrationScript.of(
-                OutboxFormats.all(),
+                OutboxFormats.all("PostgreSQL"),
                 sql.query(
                         "select relname, unnest(reloptions) collate \"C\" from pg_class"
                                 + " where relnamespace = 'public'::regnamespace and relkind = 'r' order by 1, 2",

@@ -7,25 +7,25 @@ import java.util.Objects;
 import org.springframework.test.util.ReflectionTestUtils;
 import reactor.core.publisher.Mono;
 
-/** The formats of the tables that the starter has in an application's PostgreSQL. */
+/** The formats of the tables that the starter has in an application's database. */
 public final class OutboxFormats {
 
     private OutboxFormats() {}
 
-    public static List<SqlFormat> all() {
+    public static List<SqlFormat> all(String product) {
         return List.of(
-                of(OutboxTable.class, "inlay_outbox"),
-                of(RelayLease.class, "inlay_outbox_lease"),
-                of(InboxTable.class, "inlay_inbox"),
-                of(ActivityTable.class, ActivityTable.NAME));
+                of(product, OutboxTable.class, "inlay_outbox"),
+                of(product, RelayLease.class, "inlay_outbox_lease"),
+                of(product, InboxTable.class, "inlay_inbox"),
+                of(product, ActivityTable.class, ActivityTable.NAME));
     }
 
-    private static SqlFormat of(Class<?> owner, String table) {
+    private static SqlFormat of(String product, Class<?> owner, String table) {
         // A format depends only on the name of the product.
         SqlDatabase database = (SqlDatabase) Proxy.newProxyInstance(
                 owner.getClassLoader(),
                 new Class<?>[] {SqlDatabase.class},
-                (proxy, method, arguments) -> Mono.just("PostgreSQL"));
+                (proxy, method, arguments) -> Mono.just(product));
         List<?> definition = (List<?>) Objects.requireNonNull(ReflectionTestUtils.getField(owner, "DEFINITION"));
         Schema schema = new Schema(
                 database,

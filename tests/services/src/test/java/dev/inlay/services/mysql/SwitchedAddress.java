@@ -1,6 +1,6 @@
 package dev.inlay.services.mysql;
 
-import dev.inlay.internal.sql.MySqlProbes;
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.testkit.component.Failover;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
@@ -62,7 +62,7 @@ final class SwitchedAddress implements Failover, AutoCloseable {
                 ResultSet rows = select.executeQuery("SELECT * FROM " + table)) {
             int columns = rows.getMetaData().getColumnCount();
             try (PreparedStatement insert =
-                    to.prepareStatement("REPLACE " + table + " VALUES " + MySqlProbes.markers(columns))) {
+                    to.prepareStatement("REPLACE " + table + " VALUES " + MySqlKeys.markers(columns))) {
                 while (rows.next()) {
                     for (int column = 1; column <= columns; column++) {
                         insert.setObject(column, rows.getObject(column));

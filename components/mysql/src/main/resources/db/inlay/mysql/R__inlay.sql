@@ -137,10 +137,10 @@ CREATE TABLE IF NOT EXISTS inlay_outbox (
     created_at BIGINT NOT NULL,
     rejected SMALLINT NOT NULL,
     error VARCHAR(1000)
-, INDEX inlay_outbox_next (app, pubsub, rejected, id)) COLLATE utf8mb4_bin;
+, INDEX inlay_outbox_next (app, pubsub, rejected, id)) ENGINE = InnoDB COLLATE utf8mb4_bin;
 
-CREATE TABLE IF NOT EXISTS inlay_outbox_lease (app VARCHAR(255) PRIMARY KEY, owner VARCHAR(36) NOT NULL, beat BIGINT NOT NULL) COLLATE utf8mb4_bin;
+CREATE TABLE IF NOT EXISTS inlay_outbox_lease (app VARCHAR(255) PRIMARY KEY, owner VARCHAR(36) NOT NULL, beat BIGINT NOT NULL) ENGINE = InnoDB COLLATE utf8mb4_bin;
 
-CREATE TABLE IF NOT EXISTS inlay_inbox (app VARCHAR(255) NOT NULL, id VARCHAR(500) NOT NULL, handled_at BIGINT NOT NULL, PRIMARY KEY (app, id), INDEX inlay_inbox_age (app, handled_at)) COLLATE utf8mb4_bin;
+CREATE TABLE IF NOT EXISTS inlay_inbox (app VARCHAR(255) NOT NULL, id VARCHAR(500) NOT NULL, handled_at BIGINT NOT NULL, PRIMARY KEY (app, id), INDEX inlay_inbox_age (app, handled_at)) ENGINE = InnoDB COLLATE utf8mb4_bin;
 
-CREATE TABLE IF NOT EXISTS inlay_activities (app VARCHAR(255) NOT NULL, id VARCHAR(36) NOT NULL, task INT NOT NULL, done SMALLINT NOT NULL, result LONGBLOB NOT NULL, changed_at BIGINT NOT NULL, PRIMARY KEY (app, id), INDEX inlay_activities_age (app, changed_at)) COLLATE utf8mb4_bin;
+CREATE TABLE IF NOT EXISTS inlay_activities (app VARCHAR(255) NOT NULL, id VARCHAR(36) NOT NULL, task INT NOT NULL, done SMALLINT NOT NULL, result LONGBLOB NOT NULL, changed_at BIGINT NOT NULL, PRIMARY KEY (app, id), INDEX inlay_activities_age (app, changed_at)) ENGINE = InnoDB COLLATE utf8mb4_bin;

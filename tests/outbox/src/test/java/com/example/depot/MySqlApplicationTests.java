@@ -185,6 +185,24 @@ class MySqlApplicationTests {
     }
 
     @Test
+    void everyBlockWorksBehindDruidsFirewallWithSafeUpdatesAndMyIsamAsTheDefault() {
+        createDatabase(Vendor.MYSQL);
+        // Spring Boot sets no other properties of this pool.
+        System.setProperty("druid.filters", "wall");
+        try {
+            useEveryBlock(
+                    server.jdbcUrl(database) + "&sessionVariables=sql_safe_updates=1,default_storage_engine=MyISAM",
+                    "--spring.datasource.type=com.alibaba.druid.pool.DruidDataSource");
+        } finally {
+            System.clearProperty("druid.filters");
+        }
+
+        assertThat(structure())
+                .filteredOn(table -> !table.contains("ENGINE=InnoDB"))
+                .allMatch(table -> table.matches("(?s)inlay_(metadata|state_workflow_version)\\s.*"));
+    }
+
+    @Test
     void anApplicationWithAnotherDatabaseIsToldWhatToSet() {
         assertThatThrownBy(() -> start("jdbc:h2:mem:depot"))
                 .hasStackTraceContaining("The application has no DataSource for MySQL or MariaDB");

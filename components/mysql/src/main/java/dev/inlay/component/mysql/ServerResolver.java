@@ -84,7 +84,7 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
         String schemaName = metadata.find("schemaName");
         if (connectionString == null) {
             Login login = new ApplicationLogin(source(), timeout);
-            String schema = schemaName == null ? null : checked("schemaName", schemaName);
+            String schema = schemaName == null ? null : checkedDatabase("schemaName", schemaName);
             return server(
                     context, new MySqlConnector(login, schema, timeout, idleTimeout), LockTimeout.after(timeout), true);
         }
@@ -142,13 +142,23 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
 
     private static String schema(Dsn dsn, @Nullable String field) {
         if (dsn.database().isEmpty()) {
-            return field == null ? DEFAULT_SCHEMA : checked("schemaName", field);
+            return field == null ? DEFAULT_SCHEMA : checkedDatabase("schemaName", field);
         }
         if (field != null && !field.equals(dsn.database())) {
             throw new InvalidComponentException(
                     "metadata fields 'connectionString' and 'schemaName' name different databases (expected: only schemaName)");
         }
-        return checked("connectionString", dsn.database());
+        return checkedDatabase("connectionString", dsn.database());
+    }
+
+    /** It becomes a part of statements, in quotes. */
+    private static String checkedDatabase(String field, String name) {
+        if (!name.matches("[\\w-]{1,64}")) {
+            throw new InvalidComponentException(
+                    "metadata field '" + field
+                            + "' has an invalid name of a database (expected: up to 64 letters, digits, hyphens and underscores)");
+        }
+        return name;
     }
 
     /** It becomes a part of statements. */

@@ -71,6 +71,9 @@ final class ComponentInitFailureAnalyzer extends AbstractFailureAnalyzer<Compone
             if (PostgresProbes.READ_ONLY.equals(state) || code == MySqlProbes.READ_ONLY) {
                 return "Connect to the primary. With a routing DataSource, make the primary its default target, or put @InlayDataSource on the primary's bean.";
             }
+            if (reason instanceof InvalidComponentException) {
+                return "Correct what the cause names. A metadata field of the cluster is the property inlay.cluster.metadata.<field>.";
+            }
             // These components have neither initTimeout nor ignoreErrors for a user to set.
             return isRefusedLogin
                     ? "Correct the user, password or database in the application's connection settings or inlay.cluster.metadata."

@@ -96,7 +96,9 @@ final class RelayLease {
                 return isOwner ? release() : Mono.<Void>empty();
             }
             long now = time.nanoTime();
-            return database.update("UPDATE " + table + " SET beat = beat + 1 WHERE owner = :self", Map.of("self", self))
+            return database.update(
+                            "UPDATE " + table + " SET beat = beat + 1 WHERE app = :app AND owner = :self",
+                            Map.of("app", app, "self", self))
                     .flatMap(rows -> rows > 0 ? Mono.just(true) : take(now))
                     .doOnNext(taken -> {
                         renewed = now;
@@ -143,7 +145,9 @@ final class RelayLease {
     Mono<Void> release() {
         return Mono.defer(() -> {
             isOwner = false;
-            return database.update("UPDATE " + table + " SET owner = '' WHERE owner = :self", Map.of("self", self))
+            return database.update(
+                            "UPDATE " + table + " SET owner = '' WHERE app = :app AND owner = :self",
+                            Map.of("app", app, "self", self))
                     .then();
         });
     }

@@ -37,13 +37,13 @@ final class Schema {
             "{large}", "VARBINARY",
             "{options}", "");
 
-    /** By default, the text in a table of MySQL ignores case, and that in one of MariaDB can be Latin only. */
+    /** By default, the text in a table of MySQL ignores case, and that in one of MariaDB can be Latin only. The default engine may have no transactions. */
     private static final Map<String, String> MYSQL_TYPES = Map.of(
             "{identity}", "BIGINT AUTO_INCREMENT",
             "{text}", "TEXT",
             "{bytes}", "LONGBLOB",
             "{large}", "LONGBLOB",
-            "{options}", " COLLATE utf8mb4_bin");
+            "{options}", " ENGINE = InnoDB COLLATE utf8mb4_bin");
 
     private static final Map<String, Map<String, String>> TYPES = Map.of(
             "postgresql",
@@ -177,7 +177,7 @@ final class Schema {
         });
     }
 
-    /** Each statement commits in MySQL, so a crash after the first would leave a table without its indexes. */
+    /** Each statement commits in MySQL, so a crash after the first would leave a table without its indexes. No lock keeps other instances from creating the table, too. */
     private static List<String> withInlineIndexes(List<String> step) {
         List<String> statements = new ArrayList<>();
         for (String statement : step) {
@@ -190,7 +190,7 @@ final class Schema {
                         last,
                         table.substring(0, end) + ", INDEX " + index.group(1) + index.group(2) + table.substring(end));
             } else {
-                statements.add(statement);
+                statements.add(statement.replaceFirst("^CREATE TABLE", "CREATE TABLE IF NOT EXISTS"));
             }
         }
         return statements;

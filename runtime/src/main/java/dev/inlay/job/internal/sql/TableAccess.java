@@ -25,9 +25,12 @@ final class TableAccess {
             where d.datname = current_database() and has_schema_privilege(n.oid, 'usage')
               and has_table_privilege(c.oid, 'insert') and c.oid =""";
 
-    /** The tables have no ids, and the rights on them cannot be asked for: the user of the same database is taken to have them. */
-    private static final String IN_MYSQL = "select 0, 0, concat('`', replace(database(), '`', '``'), '`.', ?), "
-            + MySqlProbes.SERVER + " from dual where database() is not null";
+    /**
+     * The tables have no ids, and the user of the same database is taken to have the rights on them. The query has no {@code from}, with which
+     * Druid's firewall would refuse its functions.
+     */
+    private static final String IN_MYSQL =
+            "select 0, 0, coalesce(concat('`', replace(database(), '`', '``'), '`.', ?), ''), " + MySqlProbes.SERVER;
 
     private final JobScope scope;
     private final Mono<Place> own;

@@ -34,10 +34,7 @@ public final class MySqlMigrationScript {
         return Stream.concat(
                         Stream.of(state.createMetadata(), state.createTable(StateSchema.KEY_TYPE + EXACT)),
                         formats.flatMap(format -> format.statementsAfter(0).stream()))
-                .map(statement -> statement
-                        .strip()
-                        .replaceFirst("^CREATE TABLE (?!IF)", "CREATE TABLE IF NOT EXISTS ")
-                        .replaceFirst("^insert into", "insert ignore into"))
+                .map(statement -> statement.strip().replaceFirst("^insert into", "insert ignore into"))
                 .collect(Collectors.joining(";\n\n", HEAD, ";\n"));
     }
 }

@@ -18,6 +18,7 @@ import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.state.StateStore;
 import dev.inlay.testkit.component.Calls;
+import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.TestJobs;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
@@ -149,6 +150,19 @@ abstract class DifferenceCases {
             server.execute("DROP TABLE " + database + ".inlay_cluster_jobs; DELETE FROM " + database
                     + ".inlay_cluster_version");
         }
+    }
+
+    @Test
+    void aConnectionStringCanNameADatabaseWithAHyphen() {
+        LockStore locks = components.open(
+                TestManifest.of("lock.mysql")
+                        .with("connectionString", MySqlServer.dsn(server.port()) + database + "-eu"),
+                LockStore.class);
+
+        Calls.await(locks.tryLock("door", "ann", HOUR));
+
+        assertThat(server.execute("SELECT owner FROM `" + database + "-eu`.inlay_locks"))
+                .containsExactly("ann");
     }
 
     @Test

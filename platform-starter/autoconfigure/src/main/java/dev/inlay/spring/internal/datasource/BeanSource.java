@@ -45,8 +45,9 @@ final class BeanSource implements ConnectionSource {
     private static final String SEARCH_PATH =
             "select format('select set_config(%L, %L, false)', 'search_path', current_setting('search_path')) where current_schema() is not null or ?";
 
+    /** Without {@code from}, with which Druid's firewall would refuse the function. */
     private static final String MYSQL_DATABASE =
-            "select concat('use `', replace(database(), '`', '``'), '`') from dual where database() is not null";
+            "select coalesce(concat('use `', replace(database(), '`', '``'), '`'), '')";
 
     private final String name;
     private final SqlProduct product;

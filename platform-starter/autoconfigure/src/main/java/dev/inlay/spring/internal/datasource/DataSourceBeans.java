@@ -32,6 +32,7 @@ public final class DataSourceBeans {
             LoginReader.HIKARI,
             LoginReader.TOMCAT,
             LoginReader.DBCP,
+            DruidLogin.POOL,
             BeanSource.PHYSICAL_CONNECTION,
             BeanSource.MYSQL_CONNECTION,
             BeanSource.MARIADB_CONNECTION,

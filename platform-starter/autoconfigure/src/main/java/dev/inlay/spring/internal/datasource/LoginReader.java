@@ -39,6 +39,9 @@ final class LoginReader {
         if (DataSourceWrappers.isA(source, DBCP)) {
             return DbcpLogin.of(source);
         }
+        if (DruidLogin.isPool(source)) {
+            return DruidLogin.of(source);
+        }
         return DataSourceWrappers.HAS_SPRING_JDBC ? SpringDataSources.login(source) : null;
     }
 

@@ -141,7 +141,24 @@
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka_2.13</artifactId>
         </dependency>
+        <!-- Administers the servers of the benchmark mysql. Other JVMs do not inherit it: see MySql.hideDriver. -->
+        <dependency>
+          <groupId>org.mariadb.jdbc</groupId>
+          <artifactId>mariadb-java-client</artifactId>
+        </dependency>
         <!-- To be built first, as above. -->
+        <dependency>
+          <groupId>dev.inlay</groupId>
+          <artifactId>inlay-component-mysql</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <groupId>dev.inlay</groupId>
           <artifactId>inlay-startup-plain</artifactId>
@@ -230,6 +247,47 @@
                     <artifactItem>
                       <groupId>com.zaxxer</groupId>
                       <artifactId>HikariCP</artifactId>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+              <!-- Only the applications on MySQL and MariaDB get these. -->
+              <execution>
+                <id>mysql</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/mysql</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <overWriteReleases>true</overWriteReleases>
+                  <overWriteSnapshots>true</overWriteSnapshots>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-jdbc</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-tx</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.zaxxer</groupId>
+                      <artifactId>HikariCP</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>dev.inlay</groupId>
+                      <artifactId>inlay-component-mysql</artifactId>
+                      <version>${project.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.mariadb.jdbc</groupId>
+                      <artifactId>mariadb-java-client</artifactId>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.mysql</groupId>
+                      <artifactId>mysql-connector-j</artifactId>
                     </artifactItem>
                   </artifactItems>
                 </configuration>

@@ -1,5 +1,7 @@
 package dev.inlay.benchmarks;
 
+import dev.inlay.benchmarks.rig.MySql;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.benchmarks.actor.ActorBenchmark;
 import dev.inlay.benchmarks.event.EventBenchmark;
 import dev.inlay.benchmarks.growth.GrowthBenchmark;
@@ -29,6 +31,9 @@ import java.util.function.Consumer;
 /** Runs the benchmarks whose names are the arguments, or all of them, and prints one table. The exit status is 1 if a row has failed. */
 public final class Benchmarks {
 
+    /** Runs only when it is named, because it needs servers that the build does not bring. */
+    private static final String MYSQL = "mysql";
+
     private Benchmarks() {}
 
     @FunctionalInterface
@@ -50,15 +55,21 @@ public final class Benchmarks {
         all.put(
                 "jdbc-workflows",
                 List.of(JdbcWorkflowBenchmark::onOneInstance, JdbcWorkflowBenchmark::onThreeInstances));
-        all.put("jobs", List.of(JobBenchmark::run));
+        all.put("jobs", List.of(JobBenchmark::onPostgres));
         all.put("task-growth", List.of(JobBenchmark::growth));
         all.put("growth", List.of(GrowthBenchmark::run));
         all.put("footprint", List.of(FootprintBenchmark::run));
         all.put("startup", List.of(StartupBenchmark::run));
+        all.put(MYSQL, List.of(
+                (rig, rows) -> JobBenchmark.onMySql(rig, rows, Vendor.MYSQL),
+                (rig, rows) -> JdbcWorkflowBenchmark.onMySql(rig, rows, Vendor.MYSQL),
+                (rig, rows) -> JobBenchmark.onMySql(rig, rows, Vendor.MARIADB),
+                (rig, rows) -> JdbcWorkflowBenchmark.onMySql(rig, rows, Vendor.MARIADB)));
         return all;
     }
 
     public static void main(String[] arguments) {
+        MySql.hideDriver();
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         boolean isComplete = Attempt.of(
                         "the benchmark", () -> print(List.of(arguments), Settings.from(System.getenv()), out))
@@ -90,7 +101,8 @@ public final class Benchmarks {
                 settings.predecessor() == null ? "" : " Before: " + settings.predecessor(),
                 table.header());
         List<Row> rows = new ArrayList<>();
-        for (String name : names.isEmpty() ? benchmarks.keySet() : names) {
+        List<String> usual = benchmarks.keySet().stream().filter(name -> !name.equals(MYSQL)).toList();
+        for (String name : names.isEmpty() ? usual : names) {
             run(name, settings, row -> {
                 rows.add(row);
                 out.println(table.line(row));

@@ -1,7 +1,5 @@
 package dev.inlay.testkit.internal.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.process.ChildProcess;
 import dev.inlay.testkit.process.FreePorts;
@@ -136,9 +134,10 @@ public final class MySqlServer implements AutoCloseable {
                 .redirectOutput(log.toFile())
                 .start();
         // Debian's MariaDB has a program with the name mysqld, too, which fails here.
-        assertThat(installing.waitFor())
-                .as("%s (expected: the program of %s, as CONTRIBUTING.md says)", Files.readString(log), vendor)
-                .isZero();
+        if (installing.waitFor() != 0) {
+            throw new IllegalStateException(
+                    Files.readString(log) + " (expected: the program of " + vendor + ", as CONTRIBUTING.md says)");
+        }
     }
 
     private ChildProcess start() {

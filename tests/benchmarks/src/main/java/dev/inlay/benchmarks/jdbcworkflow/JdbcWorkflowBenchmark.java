@@ -1,5 +1,10 @@
 package dev.inlay.benchmarks.jdbcworkflow;
 
+import dev.inlay.benchmarks.rig.DatabaseServer;
+import dev.inlay.benchmarks.rig.MySql;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
+import dev.inlay.benchmarks.load.Replicas;
+import java.util.ArrayList;
 import dev.inlay.benchmarks.job.JobBenchmark;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
@@ -31,6 +36,19 @@ public final class JdbcWorkflowBenchmark {
         run(rig, rows, 3);
     }
 
+    /** Compares Inlay on MySQL or MariaDB with Inlay on PostgreSQL, as "raw". */
+    public static void onMySql(Rig rig, Consumer<Row> rows, Vendor vendor) throws IOException {
+        String suffix = ", " + MySql.label(vendor) + ", Inlay on PostgreSQL as raw";
+        String[] works = {Workload.PLAIN.work(1) + suffix, Workload.TRANSACTIONAL.work(1) + suffix};
+        if (!rig.settings().includes(works)) {
+            return;
+        }
+        Comparison comparison = new Comparison(rig, rows, PACE);
+        comparison.add(Contender.RAW, inlay(rig.own(Postgres.withFsync()), 1, suffix));
+        comparison.add(Contender.EMBEDDED, inlay(rig.own(new MySql(rig, vendor)), 1, suffix));
+        comparison.measure(works);
+    }
+
     private static void run(Rig rig, Consumer<Row> rows, int instances) throws IOException {
         if (Stream.of(Workload.values()).noneMatch(each -> rig.settings().includes(each.work(instances)))) {
             return;
@@ -41,7 +59,7 @@ public final class JdbcWorkflowBenchmark {
                 Contender.RAW, (its, contender) -> new Replicas(its, postgres, instances, DbosApplication::start));
         comparison.add(
                 Contender.EMBEDDED,
-                (its, contender) -> new Replicas(its, postgres, instances, JdbcWorkflowBenchmark::startInlay));
+                inlay(postgres, instances, ""));
         comparison.measure(Workload.PLAIN.work(instances));
         comparison.measureWithVariant(Workload.TRANSACTIONAL.work(instances), Workload.DIRECT_START.work(instances));
         // An instance of DBOS has a queue of its own, which is no limit across instances.
@@ -50,24 +68,24 @@ public final class JdbcWorkflowBenchmark {
         }
     }
 
+    private static Comparison.Start inlay(DatabaseServer server, int instances, String suffix) {
+        return (its, contender) -> new Replicas(its, server, instances, (rig, url, all) -> startInlay(rig, server, url, all, suffix));
+    }
+
     /** Hikari's default of 10 connections and Inlay's default of 6 make 16. */
-    private static Driver startInlay(Rig rig, String url, int instances) throws IOException {
-        String[] properties = SpringApplications.arguments(
-                "orders",
-                null,
-                List.of(
-                        "--server.address=127.0.0.1",
-                        "--server.port=0",
-                        "--spring.datasource.url=" + url,
-                        "--spring.datasource.username=" + Postgres.USER,
-                        "--inlay.defaults=2",
-                        "--inlay.workflows.compact-history=true",
-                        "--inlay.cluster.store=postgresql",
-                        "--inlay.workflows.queues." + MvcApplication.QUEUE + ".concurrency="
-                                + Workload.QUEUE_CONCURRENCY));
+    private static Driver startInlay(Rig rig, DatabaseServer server, String url, int instances, String suffix) throws IOException {
+        List<String> own = new ArrayList<>(server.clusterProperties(url));
+        own.addAll(List.of(
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--" + MvcApplication.SUFFIX + "=" + suffix,
+                "--inlay.defaults=2",
+                "--inlay.workflows.compact-history=true",
+                "--inlay.workflows.queues." + MvcApplication.QUEUE + ".concurrency=" + Workload.QUEUE_CONCURRENCY));
+        String[] properties = SpringApplications.arguments("orders", null, own);
         String[] arguments = Stream.concat(Stream.of(Integer.toString(instances)), Stream.of(properties))
                 .toArray(String[]::new);
         return new Driver(
-                rig, Rig.Compilers.BOTH, JobBenchmark.libraries(rig), MvcApplication.class, List.of(), arguments);
+                rig, Rig.Compilers.BOTH, server.libraries(rig.settings()), MvcApplication.class, List.of(), arguments);
     }
 }

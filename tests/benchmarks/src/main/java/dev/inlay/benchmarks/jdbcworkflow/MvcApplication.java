@@ -19,6 +19,9 @@ class MvcApplication {
 
     static final String QUEUE = "orders";
 
+    /** The property with the end of the names of its works. */
+    static final String SUFFIX = "benchmark.suffix";
+
     public static void main(String[] arguments) {
         ApplicationContext application = SpringApplication.run(MvcApplication.class, arguments);
         BlockingWorkflowClient workflows =
@@ -28,6 +31,7 @@ class MvcApplication {
         jdbc.execute(Workload.TABLE);
         Workload.serve(
                 arguments,
+                application.getEnvironment().getRequiredProperty(SUFFIX),
                 Map.of(
                         Workload.PLAIN,
                                 id -> workflows.result(

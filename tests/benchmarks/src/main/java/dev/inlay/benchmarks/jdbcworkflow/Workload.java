@@ -24,7 +24,7 @@ enum Workload {
     WITHOUT_QUEUE("queued, DBOS without a queue");
 
     static final String TABLE =
-            "CREATE TABLE IF NOT EXISTS entries (workflow text, step int, PRIMARY KEY (workflow, step))";
+            "CREATE TABLE IF NOT EXISTS entries (workflow varchar(36), step int, PRIMARY KEY (workflow, step))";
     static final String INSERT = "INSERT INTO entries VALUES (?, ?)";
     static final int QUEUE_CONCURRENCY = 1000;
 
@@ -57,11 +57,16 @@ enum Workload {
 
     /** Runs this instance's share of the callers, each on a thread. The first argument is the number of instances. */
     static void serve(String[] arguments, Map<Workload, Caller> callers) {
+        serve(arguments, "", callers);
+    }
+
+    /** The same for works whose names have a suffix. */
+    static void serve(String[] arguments, String suffix, Map<Workload, Caller> callers) {
         int instances = Integer.parseInt(arguments[0]);
         Scheduler threads = Schedulers.fromExecutorService(Executors.newCachedThreadPool());
         Map<String, Operation> operations = new HashMap<>();
         callers.forEach((workload, caller) ->
-                operations.put(workload.work(instances), () -> Mono.fromCallable(() -> runAndCheck(caller))
+                operations.put(workload.work(instances) + suffix, () -> Mono.fromCallable(() -> runAndCheck(caller))
                         .subscribeOn(threads)));
         int all = TIMES_THE_CALLERS * Settings.from(System.getenv()).concurrency();
         Driver.serveWithCallers(arguments, operations, (all + instances - 1) / instances);

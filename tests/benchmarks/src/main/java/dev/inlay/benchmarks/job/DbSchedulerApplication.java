@@ -1,5 +1,10 @@
 package dev.inlay.benchmarks.job;
 
+import com.github.kagkarlsson.scheduler.jdbc.MySQL8JdbcCustomization;
+import java.util.List;
+import com.github.kagkarlsson.scheduler.SchedulerBuilder;
+import dev.inlay.benchmarks.rig.MySql;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
@@ -16,8 +21,20 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 @EnableAutoConfiguration
 class DbSchedulerApplication {
 
+    /**
+     * Under repeatable read, its poll would lock the gaps into which tasks are inserted. The rest is what Hikari recommends for MySQL's
+     * driver, and saves round trips.
+     */
+    static final List<String> MYSQL_TUNING = List.of(
+            "--spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED",
+            "--spring.datasource.hikari.data-source-properties.useLocalSessionState=true",
+            "--spring.datasource.hikari.data-source-properties.elideSetAutoCommits=true",
+            "--spring.datasource.hikari.data-source-properties.rewriteBatchedStatements=true",
+            "--spring.datasource.hikari.data-source-properties.cachePrepStmts=true",
+            "--spring.datasource.hikari.data-source-properties.prepStmtCacheSqlLimit=2048");
+
     /** With only the index that its poll needs. */
-    private static final String TABLE = """
+    private static final String POSTGRESQL_TABLE = """
             create table scheduled_tasks (
               task_name text, task_instance text, primary key (task_name, task_instance),
               task_data bytea, version bigint not null, priority smallint, consecutive_failures int,
@@ -25,21 +42,38 @@ class DbSchedulerApplication {
               last_heartbeat timestamptz, last_success timestamptz, last_failure timestamptz);
             create index on scheduled_tasks (execution_time)""";
 
+    private static final String MYSQL_TABLE = """
+            create table scheduled_tasks (
+              task_name varchar(100), task_instance varchar(100), primary key (task_name, task_instance),
+              task_data blob, version bigint not null, priority smallint, consecutive_failures int,
+              picked boolean not null, picked_by varchar(50), execution_time timestamp(6) not null,
+              last_heartbeat timestamp(6) null, last_success timestamp(6) null, last_failure timestamp(6) null,
+              index (execution_time))""";
+
     /** Instead of its immediate execution, which would poll before the commit. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     public static void main(String[] arguments) {
         ApplicationContext application = SpringApplication.run(DbSchedulerApplication.class, arguments);
         DataSource pool = application.getBean(DataSource.class);
-        new JdbcTemplate(pool).execute(TABLE);
+        String server = application.getEnvironment().getRequiredProperty(JobBenchmark.SERVER);
+        boolean isPostgres = server.equals(JobBenchmark.POSTGRESQL);
+        new JdbcTemplate(pool).execute(isPostgres ? POSTGRESQL_TABLE : MYSQL_TABLE);
         JobLoad load = new JobLoad();
         OneTimeTask<Long> task =
                 Tasks.oneTime("work", Long.class).execute((instance, context) -> load.ran(instance.getData()));
-        Scheduler scheduler = Scheduler.create(new TransactionAwareDataSourceProxy(pool), task)
+        SchedulerBuilder builder = Scheduler.create(new TransactionAwareDataSourceProxy(pool), task)
                 .threads(JobBenchmark.WORKERS)
                 .pollUsingLockAndFetch(1.0, 4.0)
-                .pollingInterval(POLL_INTERVAL)
-                .build();
+                .pollingInterval(POLL_INTERVAL);
+        if (!isPostgres) {
+            builder.alwaysPersistTimestampInUTC();
+        }
+        if (server.equals(MySql.label(Vendor.MARIADB))) {
+            // Its dialect for MariaDB refuses lock-and-fetch. That for MySQL works there too.
+            builder.jdbcCustomization(new MySQL8JdbcCustomization(true));
+        }
+        Scheduler scheduler = builder.build();
         scheduler.start();
         load.serve(
                 arguments,

@@ -1,5 +1,9 @@
 package dev.inlay.benchmarks.job;
 
+import dev.inlay.benchmarks.rig.DatabaseServer;
+import dev.inlay.benchmarks.rig.MySql;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
+import dev.inlay.benchmarks.load.Replicas;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
 import dev.inlay.benchmarks.load.FullyCharged;
@@ -28,49 +32,69 @@ import java.util.stream.Stream;
 /** Compares schedulers by jobs that do nothing, from the call that enqueues one until it has run. They share one server. */
 public final class JobBenchmark {
 
-    static final String ALONE = "background task, PostgreSQL with fsync at 1 ms, db-scheduler as raw";
-    static final String IN_TRANSACTION =
-            "background task in a transaction, PostgreSQL with fsync at 1 ms, db-scheduler as raw";
+    /** The property that tells an application the name of its server. */
+    static final String SERVER = "benchmark.server";
+
+    static final String POSTGRESQL = "PostgreSQL";
     static final String RESULT = "result: ";
 
     /** The threads of db-scheduler. With twice as many as callers, it keeps up with them. */
     static final int WORKERS = 32;
 
     private static final String NAMED = "named job";
-    private static final Duration LATENCY = Duration.ofMillis(1);
     private static final Pace PACE = new Pace(3, Duration.ofMillis(500));
 
     private JobBenchmark() {}
 
-    public static void run(Rig rig, Consumer<Row> rows) throws IOException {
-        if (!rig.settings().includes(ALONE, IN_TRANSACTION)) {
-            return;
-        }
-        Postgres postgres = rig.own(Postgres.withFsync());
-        TcpProxy network = rig.own(postgres.withLatency(LATENCY, () -> {}));
-        Comparison comparison = new Comparison(rig, rows, PACE);
-        comparison.add(Contender.RAW, start(postgres, network, DbSchedulerApplication.class, "--inlay.enabled=false"));
-        comparison.add(Contender.EMBEDDED, start(postgres, network, TaskApplication.class, "--inlay.defaults=2"));
-        if (rig.settings().includes(ALONE + ", " + NAMED, IN_TRANSACTION + ", " + NAMED)) {
-            comparison.add(
-                    Contender.EMBEDDED,
-                    NAMED,
-                    start(postgres, network, NamedJobApplication.class, "--inlay.defaults=2"));
-        }
-        comparison.measure(ALONE, IN_TRANSACTION);
+    static String alone(String server) {
+        return "background task, " + conditions(server);
     }
 
-    private static Comparison.Start start(Postgres postgres, TcpProxy network, Class<?> main, String property) {
-        return (its, contender) -> {
-            List<String> properties = new ArrayList<>(SpringApplications.newCluster(postgres));
-            properties.replaceAll(each -> each.replace(":" + postgres.port() + "/", ":" + network.port() + "/"));
-            properties.add(property);
+    static String inTransaction(String server) {
+        return "background task in a transaction, " + conditions(server);
+    }
+
+    private static String conditions(String server) {
+        return server + " with fsync at 1 ms, db-scheduler as raw";
+    }
+
+    public static void onPostgres(Rig rig, Consumer<Row> rows) throws IOException {
+        if (rig.settings().includes(alone(POSTGRESQL), inTransaction(POSTGRESQL))) {
+            run(rig, rows, POSTGRESQL, rig.own(Postgres.withFsync()), List.of());
+        }
+    }
+
+    public static void onMySql(Rig rig, Consumer<Row> rows, Vendor vendor) throws IOException {
+        String name = MySql.label(vendor);
+        if (rig.settings().includes(alone(name), inTransaction(name))) {
+            run(rig, rows, name, rig.own(new MySql(rig, vendor)), DbSchedulerApplication.MYSQL_TUNING);
+        }
+    }
+
+    /** @param tuning properties that only db-scheduler gets */
+    private static void run(Rig rig, Consumer<Row> rows, String name, DatabaseServer server, List<String> tuning) {
+        List<String> raw = Stream.concat(Stream.of("--inlay.enabled=false"), tuning.stream()).toList();
+        List<String> inlay = List.of("--inlay.defaults=2");
+        Comparison comparison = new Comparison(rig, rows, PACE);
+        comparison.add(Contender.RAW, start(name, server, DbSchedulerApplication.class, raw));
+        comparison.add(Contender.EMBEDDED, start(name, server, TaskApplication.class, inlay));
+        if (rig.settings().includes(alone(name) + ", " + NAMED, inTransaction(name) + ", " + NAMED)) {
+            comparison.add(Contender.EMBEDDED, NAMED, start(name, server, NamedJobApplication.class, inlay));
+        }
+        comparison.measure(alone(name), inTransaction(name));
+    }
+
+    private static Comparison.Start start(String name, DatabaseServer server, Class<?> main, List<String> own) {
+        Replicas.Application application = (rig, url, instances) -> {
+            List<String> properties = new ArrayList<>(server.clusterProperties(url));
+            properties.addAll(own);
+            properties.add("--" + SERVER + "=" + name);
             // No caller, worker or poll waits for a connection.
             properties.add("--spring.datasource.hikari.maximum-pool-size="
-                    + (its.settings().concurrency() + WORKERS + 2));
-            Driver driver = new Driver(its, Rig.Compilers.BOTH, libraries(its), main, List.of(), arguments(properties));
-            return new FullyCharged(driver, List.of(postgres.processes()));
+                    + (rig.settings().concurrency() + WORKERS + 2));
+            return new Driver(rig, Rig.Compilers.BOTH, server.libraries(rig.settings()), main, List.of(), arguments(properties));
         };
+        return (its, contender) -> new Replicas(its, server, 1, application);
     }
 
     private static String[] arguments(List<String> properties) {
@@ -81,11 +105,7 @@ public final class JobBenchmark {
 
     /** The folder with the jars that give an application a {@code DataSource}. */
     public static Path libraries(Rig rig) {
-        Path libraries = rig.settings().repository().resolve("tests/benchmarks/target/jdbc");
-        if (!Files.isDirectory(libraries)) {
-            throw new IllegalStateException("jobs need the jars in " + libraries + ", which the profile bench copies");
-        }
-        return libraries;
+        return rig.settings().libraries("jdbc");
     }
 
     /** Measures a cluster with a heap of 256 MB at two sizes of its backlog. */

@@ -30,14 +30,15 @@ final class JobLoad {
 
     void serve(String[] arguments, ApplicationContext application, LongConsumer enqueue) {
         TransactionTemplate transactions = application.getBean(TransactionTemplate.class);
+        String server = application.getEnvironment().getRequiredProperty(JobBenchmark.SERVER);
         Executor threads =
                 Executors.newFixedThreadPool(Settings.from(System.getenv()).concurrency());
         Driver.serve(
                 arguments,
                 Map.of(
-                        JobBenchmark.ALONE,
+                        JobBenchmark.alone(server),
                         () -> job(threads, enqueue),
-                        JobBenchmark.IN_TRANSACTION,
+                        JobBenchmark.inTransaction(server),
                         () -> job(threads, id -> transactions.executeWithoutResult(status -> enqueue.accept(id)))),
                 JOBS_PER_THREAD);
     }

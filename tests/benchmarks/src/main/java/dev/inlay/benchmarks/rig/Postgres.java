@@ -1,5 +1,7 @@
 package dev.inlay.benchmarks.rig;
 
+import java.nio.file.Path;
+import java.util.List;
 import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.process.TcpProxy;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -12,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /** A PostgreSQL server that writes its log before it confirms a commit. */
-public final class Postgres implements AutoCloseable {
+public final class Postgres implements DatabaseServer {
 
     /** Also the name of the database. Needs no password. */
     public static final String USER = "postgres";
@@ -39,6 +41,7 @@ public final class Postgres implements AutoCloseable {
         return new Postgres("on");
     }
 
+    @Override
     public int port() {
         return server.getPort();
     }
@@ -47,7 +50,7 @@ public final class Postgres implements AutoCloseable {
         return "postgres://" + USER + "@127.0.0.1:" + port() + "/" + USER + "?sslmode=disable";
     }
 
-    /** Creates an empty database, and returns its JDBC URL. */
+    @Override
     public String newDatabase(String prefix) throws IOException {
         databases++;
         String name = prefix + databases;
@@ -60,18 +63,17 @@ public final class Postgres implements AutoCloseable {
         return "jdbc:postgresql://127.0.0.1:" + port() + "/" + name;
     }
 
-    /** Returns a proxy that delays each request, as a network does, and reports it. */
-    public TcpProxy withLatency(Duration latency, Runnable onRequest) throws IOException {
-        TcpProxy network = TcpProxy.to(port());
-        network.alterRequests(bytes -> {
-            onRequest.run();
-            LockSupport.parkNanos(latency.toNanos());
-            return bytes;
-        });
-        return network;
+    @Override
+    public List<String> clusterProperties(String jdbcUrl) {
+        return List.of("--inlay.cluster.store=postgresql", "--spring.datasource.url=" + jdbcUrl, "--spring.datasource.username=" + USER);
     }
 
-    /** Returns the bytes that all databases have written to the write-ahead log so far. */
+    @Override
+    public Path libraries(Settings settings) {
+        return settings.libraries("jdbc");
+    }
+
+    @Override
     public long walBytes() throws IOException {
         try (Connection connection = server.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement();
@@ -83,7 +85,7 @@ public final class Postgres implements AutoCloseable {
         }
     }
 
-    /** Returns the server with the processes of its connections. */
+    @Override
     public MeasuredProcess processes() throws IOException {
         try (Connection connection = server.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement();

@@ -96,6 +96,15 @@ public record Settings(
         return contender.isPredecessor() ? Objects.requireNonNull(predecessor) : repository;
     }
 
+    /** Returns a folder with jars that only some applications get. */
+    public Path libraries(String name) {
+        Path libraries = repository.resolve("tests/benchmarks/target").resolve(name);
+        if (!Files.isDirectory(libraries)) {
+            throw new IllegalStateException("the benchmark needs the jars in " + libraries + ", which the profile bench copies");
+        }
+        return libraries;
+    }
+
     private static @Nullable Path build(@Nullable String text) {
         if (text == null || text.isBlank()) {
             return null;

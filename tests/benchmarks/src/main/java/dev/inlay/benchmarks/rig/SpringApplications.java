@@ -16,10 +16,7 @@ public final class SpringApplications {
 
     /** Returns the properties of the members of a new cluster. */
     public static List<String> newCluster(Postgres postgres) throws IOException {
-        return List.of(
-                "--inlay.cluster.store=postgresql",
-                "--spring.datasource.url=" + postgres.newDatabase("inlay"),
-                "--spring.datasource.username=" + Postgres.USER);
+        return postgres.clusterProperties(postgres.newDatabase("inlay"));
     }
 
     /**

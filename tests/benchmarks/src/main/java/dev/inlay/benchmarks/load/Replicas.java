@@ -1,11 +1,7 @@
-package dev.inlay.benchmarks.jdbcworkflow;
+package dev.inlay.benchmarks.load;
 
-import dev.inlay.benchmarks.load.Driver;
-import dev.inlay.benchmarks.load.Entrant;
-import dev.inlay.benchmarks.load.Load;
-import dev.inlay.benchmarks.load.Round;
 import dev.inlay.benchmarks.rig.MeasuredProcess;
-import dev.inlay.benchmarks.rig.Postgres;
+import dev.inlay.benchmarks.rig.DatabaseServer;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;
@@ -22,25 +18,25 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** The instances of an application, which share a database and all have callers. What the server does in their turn counts for them. */
-final class Replicas implements Entrant {
+public final class Replicas implements Entrant {
 
     private static final Duration LATENCY = Duration.ofMillis(1);
 
-    private final Postgres postgres;
+    private final DatabaseServer database;
     private final MeasuredProcess server;
     private final List<Driver> drivers = new ArrayList<>();
     private final LongAdder requests = new LongAdder();
 
     /** Starts one instance. */
-    interface Application {
+    public interface Application {
         Driver start(Rig rig, String jdbcUrl, int instances) throws IOException;
     }
 
-    Replicas(Rig rig, Postgres postgres, int instances, Application application) throws IOException {
-        this.postgres = postgres;
-        this.server = postgres.processes();
-        TcpProxy network = rig.own(postgres.withLatency(LATENCY, requests::increment));
-        String url = postgres.newDatabase("orders").replace(":" + postgres.port() + "/", ":" + network.port() + "/");
+    public Replicas(Rig rig, DatabaseServer database, int instances, Application application) throws IOException {
+        this.database = database;
+        this.server = database.processes();
+        TcpProxy network = rig.own(database.withLatency(LATENCY, requests::increment));
+        String url = database.newDatabase("orders").replace(":" + database.port() + "/", ":" + network.port() + "/");
         while (drivers.size() < instances) {
             drivers.add(application.start(rig, url, instances));
         }
@@ -66,7 +62,7 @@ final class Replicas implements Entrant {
 
     @Override
     public Map<String, Double> counters() throws IOException {
-        return Map.of("bytes of WAL", (double) postgres.walBytes(), "round trips", requests.doubleValue());
+        return Map.of("bytes of WAL", (double) database.walBytes(), "round trips", requests.doubleValue());
     }
 
     private record ConcurrentLoads(List<Load> loads) implements Load {

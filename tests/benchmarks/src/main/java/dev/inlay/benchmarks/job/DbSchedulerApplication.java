@@ -21,17 +21,9 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 @EnableAutoConfiguration
 class DbSchedulerApplication {
 
-    /**
-     * Under repeatable read, its poll would lock the gaps into which tasks are inserted. The rest is what Hikari recommends for MySQL's
-     * driver, and saves round trips.
-     */
-    static final List<String> MYSQL_TUNING = List.of(
-            "--spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED",
-            "--spring.datasource.hikari.data-source-properties.useLocalSessionState=true",
-            "--spring.datasource.hikari.data-source-properties.elideSetAutoCommits=true",
-            "--spring.datasource.hikari.data-source-properties.rewriteBatchedStatements=true",
-            "--spring.datasource.hikari.data-source-properties.cachePrepStmts=true",
-            "--spring.datasource.hikari.data-source-properties.prepStmtCacheSqlLimit=2048");
+    /** Under repeatable read, its poll would lock the gaps into which tasks are inserted. */
+    static final List<String> MYSQL_TUNING =
+            List.of("--spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
 
     /** With only the index that its poll needs. */
     private static final String POSTGRESQL_TABLE = """

@@ -20,9 +20,15 @@ public final class MySql implements DatabaseServer {
 
     private static final Pattern LOG_POSITION = Pattern.compile("Log sequence number\\s+(\\d+)");
 
+    /** Of what Hikari recommends for MySQL's driver. Without the first, each write of an application takes two round trips. */
+    private static final String TUNING =
+            "&useLocalSessionState=true&elideSetAutoCommits=true&rewriteBatchedStatements=true&cachePrepStmts=true&prepStmtCacheSqlLimit=2048";
+
+    private final Vendor vendor;
     private final MySqlServer server;
 
     public MySql(Rig rig, Vendor vendor) throws IOException {
+        this.vendor = vendor;
         try {
             server = new MySqlServer(
                     vendor,
@@ -61,7 +67,7 @@ public final class MySql implements DatabaseServer {
 
     @Override
     public String newDatabase(String prefix) {
-        return server.jdbcUrl(server.createDatabase());
+        return server.jdbcUrl(server.createDatabase()) + (vendor == Vendor.MYSQL ? TUNING : "");
     }
 
     @Override

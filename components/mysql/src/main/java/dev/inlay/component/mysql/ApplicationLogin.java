@@ -1,5 +1,6 @@
 package dev.inlay.component.mysql;
 
+import static java.util.Map.entry;
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.JdbcUrl;
@@ -21,31 +22,23 @@ import java.util.Set;
 record ApplicationLogin(ConnectionSource source, Duration timeout) implements Login {
 
     /** What the statements rely on. A driver ignores the names that only the other one has. */
-    private static final Map<String, String> REQUIRED = Map.of(
-            "useAffectedRows",
-            "false",
+    private static final Map<String, String> REQUIRED = Map.ofEntries(
+            entry("useAffectedRows", "false"),
             // A connection that the driver has replaced would lack the settings of the session.
-            "autoReconnect",
-            "false",
-            "autoReconnectForPools",
-            "false",
-            "transactionReplay",
-            "false",
+            entry("autoReconnect", "false"),
+            entry("autoReconnectForPools", "false"),
+            entry("transactionReplay", "false"),
             // MySQL's driver would return to the first of several hosts in the middle of a transaction.
-            "queriesBeforeRetrySource",
-            "0",
-            "secondsBeforeRetrySource",
-            "0",
+            entry("queriesBeforeRetrySource", "0"),
+            entry("secondsBeforeRetrySource", "0"),
             // Many statements have a varying number of markers.
-            "useServerPrepStmts",
-            "false",
+            entry("useServerPrepStmts", "false"),
             // The bulk protocol does not count the rows of each statement.
-            "useBulkStmts",
-            "false",
-            "useBulkStmtsForInserts",
-            "false",
-            "characterEncoding",
-            "UTF-8");
+            entry("useBulkStmts", "false"),
+            entry("useBulkStmtsForInserts", "false"),
+            // MySQL's driver would ask before each write whether the session is read-only.
+            entry("readOnlyPropagatesToServer", "false"),
+            entry("characterEncoding", "UTF-8"));
 
     /** These tune the application's own statements. */
     private static final Set<String> DROPPED = Set.of(

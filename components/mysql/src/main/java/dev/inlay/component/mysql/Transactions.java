@@ -43,16 +43,13 @@ record Transactions(String begin, String afterwards) implements TransactionContr
 
     @Override
     public void commit(Session session) throws SQLException {
-        end(session, "COMMIT");
+        // The return to auto-commit mode commits, and fails if that does.
+        session.execute(afterwards);
     }
 
     @Override
     public void rollBack(Session session) throws SQLException {
-        end(session, "ROLLBACK");
-    }
-
-    private void end(Session session, String statement) throws SQLException {
-        session.execute(statement);
+        session.execute("ROLLBACK");
         try {
             session.execute(afterwards);
         } catch (SQLException e) {

@@ -5,6 +5,7 @@ import dev.inlay.internal.sql.Session;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
+import dev.inlay.state.StateValue;
 import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * and writes what is left at the end. Only for a table that compares keys exactly. Blocks.
  *
  * <p>A key without a row cannot be locked. If a change has relied on that, the key is inserted, so that the batch fails when another
- * transaction was first.
+ * transaction was first. If the key is to have no value, that row is deleted again, and keeps others waiting until the commit.
  */
 final class StateBatch {
 
@@ -40,6 +41,8 @@ final class StateBatch {
             String etag,
             Supplier<StoredValue> value,
             @Nullable StoreSet write) {}
+
+    private static final StateValue PLACEHOLDER = new StateValue(new byte[] {'0'}, true);
 
     private final StateTable table;
 
@@ -52,27 +55,13 @@ final class StateBatch {
     /** Empty for a key that is deleted. Sorted, so that transactions lock keys in the same order. */
     private final Map<String, Optional<Present>> changed = new TreeMap<>();
 
-    /** The last write of each key, also of one that is deleted afterwards. */
-    private final Map<String, Present> written = new HashMap<>();
-
     StateBatch(StateTable table) {
         this.table = table;
     }
 
-    /** Whether a batch can take the change. A key that must be absent needs a write, which keeps it so until the commit. */
+    /** Whether a batch can take the change. */
     static boolean accepts(StateTable table, StateChange change) {
-        return table.columns().isExact()
-                && change.keys().allMatch(table::canHold)
-                && change.expected().stream()
-                        .allMatch(each -> each.value() != null || endsWithValue(change, each.key()));
-    }
-
-    private static boolean endsWithValue(StateChange change, String key) {
-        return change.operations().stream()
-                .filter(operation -> operation.key().equals(key))
-                .reduce((first, last) -> last)
-                .filter(StoreSet.class::isInstance)
-                .isPresent();
+        return table.columns().isExact() && change.keys().allMatch(table::canHold);
     }
 
     /** Returns for each change the condition that it has failed; empty for one that was applied. */
@@ -130,7 +119,6 @@ final class StateBatch {
 
     private Optional<RuntimeException> decide(StateChange change) {
         Map<String, Optional<Present>> own = new HashMap<>();
-        Map<String, Present> ownWrites = new HashMap<>();
         for (ExpectedValue each : change.expected()) {
             Present present = present(each.key(), own);
             if (!each.matches(present == null ? null : present.value().get())) {
@@ -145,13 +133,20 @@ final class StateBatch {
             if (!isMet) {
                 return Optional.of(new EtagMismatchException(each.key(), each.etag(), null));
             }
-            Optional<Present> next = each instanceof StoreSet set ? Optional.of(written(set)) : Optional.empty();
-            own.put(each.key(), next);
-            next.ifPresent(row -> ownWrites.put(each.key(), row));
+            own.put(each.key(), each instanceof StoreSet set ? Optional.of(written(set)) : Optional.empty());
         }
         changed.putAll(own);
-        written.putAll(ownWrites);
+        // The key was absent, and is written as absent, so that it stays so.
+        change.expected().stream()
+                .map(ExpectedValue::key)
+                .filter(this::isUnlocked)
+                .forEach(key -> changed.putIfAbsent(key, Optional.empty()));
         return Optional.empty();
+    }
+
+    /** Whether a key has a condition, but no row. */
+    private boolean isUnlocked(String key) {
+        return conditional.contains(key) && !locked.contains(key);
     }
 
     private static Present written(StoreSet set) {
@@ -164,9 +159,8 @@ final class StateBatch {
         List<Present> upserts = new ArrayList<>();
         List<String> deletes = new ArrayList<>();
         changed.forEach((key, last) -> {
-            Present row = written.get(key);
-            if (row != null && conditional.contains(key) && !locked.contains(key)) {
-                inserts.add(row);
+            if (isUnlocked(key)) {
+                inserts.add(last.orElseGet(() -> written(new StoreSet(key, PLACEHOLDER))));
             } else {
                 last.ifPresent(upserts::add);
             }
@@ -183,7 +177,9 @@ final class StateBatch {
         if (deletes.isEmpty()) {
             return;
         }
-        session.update(MySqlKeys.deleteTexts(table.name(), "id", deletes.size()), deletes.toArray());
+        session.update(
+                MySqlKeys.deleteTexts(table.name(), "id", deletes.size()),
+                deletes.toArray());
     }
 
     private void insert(Session session, List<Present> rows, String onConflict) throws SQLException {

@@ -18,7 +18,9 @@ import dev.inlay.state.internal.SqlWorkflowIndex;
 import dev.inlay.state.internal.WorkflowIndex;
 import dev.inlay.state.internal.WorkflowTables;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
 
     private volatile @Nullable StateTable table;
     private volatile @Nullable StateWriter writer;
+    private volatile @Nullable StateReader reader;
 
     /** See {@link CallerSession#place}. */
     private volatile String place = "";
@@ -78,6 +81,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
         }
         StateTable prepared = new StateTable(schema, columns, server.countsFoundRows());
         writer = new StateWriter(prepared, database);
+        reader = new StateReader(prepared, reads);
         table = prepared;
         ExpiryCleanup work = new ExpiryCleanup(
                 recent -> database.run(0, session -> prepared.claimCleanup(session, recent)),
@@ -111,6 +115,11 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
     @Override
     <T> Mono<T> read(long bytes, Work<T> work) {
         return reads.read(bytes, work);
+    }
+
+    @Override
+    <T> Mono<T> readShared(List<String> keys, Function<List<StateTable.Entry>, Mono<T>> use, Mono<T> alone) {
+        return Mono.defer(() -> Objects.requireNonNull(reader, "the state store is not initialized").read(keys, use, alone));
     }
 
     @Override

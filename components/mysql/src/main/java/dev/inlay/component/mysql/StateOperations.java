@@ -16,8 +16,10 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -32,6 +34,16 @@ abstract class StateOperations implements StateStore {
     /** @param bytes the memory that the work holds while it waits */
     abstract <T> Mono<T> read(long bytes, Work<T> work);
 
+    /**
+     * Reads distinct keys, perhaps in one statement with those of other calls.
+     *
+     * @param use gets their rows of such a statement, without the large values; empty if they are of no use
+     * @param alone reads them with a statement of their own
+     */
+    <T> Mono<T> readShared(List<String> keys, Function<List<StateTable.Entry>, Mono<T>> use, Mono<T> alone) {
+        return alone;
+    }
+
     abstract Mono<Void> write(StateChange change);
 
     @Override
@@ -42,9 +54,14 @@ abstract class StateOperations implements StateStore {
     @Override
     public Mono<StoredValue> get(StoreGet request) {
         String key = request.key();
-        return reported(StateError.GET, read(key.length(), session -> table().select(session, key)))
+        Mono<List<StateTable.Entry>> alone = read(key.length(), session -> table().select(session, key));
+        return reported(StateError.GET, readShared(List.of(key), StateOperations::ifComplete, alone))
                 .flatMap(rows ->
                         rows.isEmpty() ? Mono.empty() : Mono.just(rows.get(0).stored()));
+    }
+
+    private static Mono<List<StateTable.Entry>> ifComplete(List<StateTable.Entry> rows) {
+        return rows.stream().allMatch(row -> row.column() != null) ? Mono.just(rows) : Mono.empty();
     }
 
     @Override
@@ -59,7 +76,8 @@ abstract class StateOperations implements StateStore {
 
     private Flux<StoreGetResult> page(List<String> keys, int parallelism) {
         long bytes = keys.stream().mapToLong(String::length).sum();
-        return reported(StateError.BULK_GET, read(bytes, session -> table().selectAll(session, keys)))
+        Mono<Optional<List<StateTable.Entry>>> alone = read(bytes, session -> table().selectAll(session, keys));
+        return reported(StateError.BULK_GET, readShared(keys, rows -> Mono.just(Optional.of(rows)), alone))
                 .flatMapMany(rows -> rows.isPresent()
                         ? Flux.fromIterable(rows.get()).flatMap(this::result, parallelism)
                         : Flux.fromIterable(keys).flatMap(key -> result(key, get(new StoreGet(key))), parallelism));

@@ -1,7 +1,5 @@
 package dev.inlay.benchmarks;
 
-import dev.inlay.benchmarks.rig.MySql;
-import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.benchmarks.actor.ActorBenchmark;
 import dev.inlay.benchmarks.event.EventBenchmark;
 import dev.inlay.benchmarks.growth.GrowthBenchmark;
@@ -9,6 +7,7 @@ import dev.inlay.benchmarks.invoke.InvokeBenchmark;
 import dev.inlay.benchmarks.jdbcworkflow.JdbcWorkflowBenchmark;
 import dev.inlay.benchmarks.job.JobBenchmark;
 import dev.inlay.benchmarks.rig.Attempt;
+import dev.inlay.benchmarks.rig.MySql;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
 import dev.inlay.benchmarks.soak.SoakBenchmark;
@@ -18,6 +17,7 @@ import dev.inlay.benchmarks.state.StateBenchmark;
 import dev.inlay.benchmarks.table.Row;
 import dev.inlay.benchmarks.table.Table;
 import dev.inlay.benchmarks.workflow.WorkflowBenchmark;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -60,11 +60,13 @@ public final class Benchmarks {
         all.put("growth", List.of(GrowthBenchmark::run));
         all.put("footprint", List.of(FootprintBenchmark::run));
         all.put("startup", List.of(StartupBenchmark::run));
-        all.put(MYSQL, List.of(
-                (rig, rows) -> JobBenchmark.onMySql(rig, rows, Vendor.MYSQL),
-                (rig, rows) -> JdbcWorkflowBenchmark.onMySql(rig, rows, Vendor.MYSQL),
-                (rig, rows) -> JobBenchmark.onMySql(rig, rows, Vendor.MARIADB),
-                (rig, rows) -> JdbcWorkflowBenchmark.onMySql(rig, rows, Vendor.MARIADB)));
+        all.put(
+                MYSQL,
+                List.of(
+                        (rig, rows) -> JobBenchmark.onMySql(rig, rows, Vendor.MYSQL),
+                        (rig, rows) -> JdbcWorkflowBenchmark.onMySql(rig, rows, Vendor.MYSQL),
+                        (rig, rows) -> JobBenchmark.onMySql(rig, rows, Vendor.MARIADB),
+                        (rig, rows) -> JdbcWorkflowBenchmark.onMySql(rig, rows, Vendor.MARIADB)));
         return all;
     }
 
@@ -101,7 +103,8 @@ public final class Benchmarks {
                 settings.predecessor() == null ? "" : " Before: " + settings.predecessor(),
                 table.header());
         List<Row> rows = new ArrayList<>();
-        List<String> usual = benchmarks.keySet().stream().filter(name -> !name.equals(MYSQL)).toList();
+        List<String> usual =
+                benchmarks.keySet().stream().filter(name -> !name.equals(MYSQL)).toList();
         for (String name : names.isEmpty() ? usual : names) {
             run(name, settings, row -> {
                 rows.add(row);

@@ -119,7 +119,8 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
 
     @Override
     <T> Mono<T> readShared(List<String> keys, Function<List<StateTable.Entry>, Mono<T>> use, Mono<T> alone) {
-        return Mono.defer(() -> Objects.requireNonNull(reader, "the state store is not initialized").read(keys, use, alone));
+        return Mono.defer(() -> Objects.requireNonNull(reader, "the state store is not initialized")
+                .read(keys, use, alone));
     }
 
     @Override

@@ -41,7 +41,9 @@ final class StateReader {
         }
 
         long bytes() {
-            return keys.stream().mapToLong(key -> Math.max(key.length(), KEY_BYTES)).sum();
+            return keys.stream()
+                    .mapToLong(key -> Math.max(key.length(), KEY_BYTES))
+                    .sum();
         }
     }
 
@@ -63,7 +65,8 @@ final class StateReader {
     /** See {@link StateOperations#readShared}. */
     <T> Mono<T> read(List<String> keys, Function<List<StateTable.Entry>, Mono<T>> use, Mono<T> alone) {
         // A key that is not valid Unicode would come back as another one.
-        boolean canShare = keys.size() <= MAX_KEYS && keys.stream().allMatch(key -> table.canHold(key) && Unicode.isValid(key));
+        boolean canShare =
+                keys.size() <= MAX_KEYS && keys.stream().allMatch(key -> table.canHold(key) && Unicode.isValid(key));
         return Mono.using(
                 running::incrementAndGet,
                 count -> count > 1 && canShare ? readInBatch(keys).flatMap(use).switchIfEmpty(alone) : alone,
@@ -71,7 +74,10 @@ final class StateReader {
     }
 
     private Mono<Void> readAll(List<Pending> batch) {
-        List<String> keys = batch.stream().flatMap(pending -> pending.keys.stream()).distinct().toList();
+        List<String> keys = batch.stream()
+                .flatMap(pending -> pending.keys.stream())
+                .distinct()
+                .toList();
         long bytes = batch.stream().mapToLong(Pending::bytes).sum();
         return database.read(bytes, session -> table.selectAll(session, keys))
                 .doOnNext(found -> found.ifPresent(rows -> distribute(rows, batch)))
@@ -79,9 +85,13 @@ final class StateReader {
     }
 
     private static void distribute(List<StateTable.Entry> rows, List<Pending> batch) {
-        Map<String, StateTable.Entry> byKey = rows.stream().collect(Collectors.toMap(StateTable.Entry::key, row -> row));
+        Map<String, StateTable.Entry> byKey =
+                rows.stream().collect(Collectors.toMap(StateTable.Entry::key, row -> row));
         for (Pending pending : batch) {
-            pending.rows = pending.keys.stream().map(byKey::get).filter(Objects::nonNull).toList();
+            pending.rows = pending.keys.stream()
+                    .map(byKey::get)
+                    .filter(Objects::nonNull)
+                    .toList();
         }
     }
 }

@@ -1,21 +1,20 @@
 package dev.inlay.benchmarks.jdbcworkflow;
 
-import dev.inlay.benchmarks.rig.DatabaseServer;
-import dev.inlay.benchmarks.rig.MySql;
-import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
-import dev.inlay.benchmarks.load.Replicas;
-import java.util.ArrayList;
-import dev.inlay.benchmarks.job.JobBenchmark;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
 import dev.inlay.benchmarks.load.Pace;
+import dev.inlay.benchmarks.load.Replicas;
+import dev.inlay.benchmarks.rig.DatabaseServer;
+import dev.inlay.benchmarks.rig.MySql;
 import dev.inlay.benchmarks.rig.Postgres;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.SpringApplications;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Row;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -57,9 +56,7 @@ public final class JdbcWorkflowBenchmark {
         Comparison comparison = new Comparison(rig, rows, PACE);
         comparison.add(
                 Contender.RAW, (its, contender) -> new Replicas(its, postgres, instances, DbosApplication::start));
-        comparison.add(
-                Contender.EMBEDDED,
-                inlay(postgres, instances, ""));
+        comparison.add(Contender.EMBEDDED, inlay(postgres, instances, ""));
         comparison.measure(Workload.PLAIN.work(instances));
         comparison.measureWithVariant(Workload.TRANSACTIONAL.work(instances), Workload.DIRECT_START.work(instances));
         // An instance of DBOS has a queue of its own, which is no limit across instances.
@@ -69,11 +66,13 @@ public final class JdbcWorkflowBenchmark {
     }
 
     private static Comparison.Start inlay(DatabaseServer server, int instances, String suffix) {
-        return (its, contender) -> new Replicas(its, server, instances, (rig, url, all) -> startInlay(rig, server, url, all, suffix));
+        return (its, contender) ->
+                new Replicas(its, server, instances, (rig, url, all) -> startInlay(rig, server, url, all, suffix));
     }
 
     /** Hikari's default of 10 connections and Inlay's default of 6 make 16. */
-    private static Driver startInlay(Rig rig, DatabaseServer server, String url, int instances, String suffix) throws IOException {
+    private static Driver startInlay(Rig rig, DatabaseServer server, String url, int instances, String suffix)
+            throws IOException {
         List<String> own = new ArrayList<>(server.clusterProperties(url));
         own.addAll(List.of(
                 "--server.address=127.0.0.1",

@@ -1,15 +1,15 @@
 package dev.inlay.benchmarks.job;
 
-import com.github.kagkarlsson.scheduler.jdbc.MySQL8JdbcCustomization;
-import java.util.List;
-import com.github.kagkarlsson.scheduler.SchedulerBuilder;
-import dev.inlay.benchmarks.rig.MySql;
-import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.SchedulerBuilder;
+import com.github.kagkarlsson.scheduler.jdbc.MySQL8JdbcCustomization;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import dev.inlay.benchmarks.rig.MySql;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

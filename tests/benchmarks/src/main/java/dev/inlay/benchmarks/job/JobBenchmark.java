@@ -1,13 +1,11 @@
 package dev.inlay.benchmarks.job;
 
-import dev.inlay.benchmarks.rig.DatabaseServer;
-import dev.inlay.benchmarks.rig.MySql;
-import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
-import dev.inlay.benchmarks.load.Replicas;
 import dev.inlay.benchmarks.load.Comparison;
 import dev.inlay.benchmarks.load.Driver;
-import dev.inlay.benchmarks.load.FullyCharged;
 import dev.inlay.benchmarks.load.Pace;
+import dev.inlay.benchmarks.load.Replicas;
+import dev.inlay.benchmarks.rig.DatabaseServer;
+import dev.inlay.benchmarks.rig.MySql;
 import dev.inlay.benchmarks.rig.Postgres;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.benchmarks.rig.Settings;
@@ -15,11 +13,10 @@ import dev.inlay.benchmarks.rig.SpringApplications;
 import dev.inlay.benchmarks.table.Contender;
 import dev.inlay.benchmarks.table.Figure;
 import dev.inlay.benchmarks.table.Row;
+import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import dev.inlay.testkit.process.ChildProcess;
-import dev.inlay.testkit.process.TcpProxy;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +70,8 @@ public final class JobBenchmark {
 
     /** @param tuning properties that only db-scheduler gets */
     private static void run(Rig rig, Consumer<Row> rows, String name, DatabaseServer server, List<String> tuning) {
-        List<String> raw = Stream.concat(Stream.of("--inlay.enabled=false"), tuning.stream()).toList();
+        List<String> raw = Stream.concat(Stream.of("--inlay.enabled=false"), tuning.stream())
+                .toList();
         List<String> inlay = List.of("--inlay.defaults=2");
         Comparison comparison = new Comparison(rig, rows, PACE);
         comparison.add(Contender.RAW, start(name, server, DbSchedulerApplication.class, raw));
@@ -92,7 +90,8 @@ public final class JobBenchmark {
             // No caller, worker or poll waits for a connection.
             properties.add("--spring.datasource.hikari.maximum-pool-size="
                     + (rig.settings().concurrency() + WORKERS + 2));
-            return new Driver(rig, Rig.Compilers.BOTH, server.libraries(rig.settings()), main, List.of(), arguments(properties));
+            return new Driver(
+                    rig, Rig.Compilers.BOTH, server.libraries(rig.settings()), main, List.of(), arguments(properties));
         };
         return (its, contender) -> new Replicas(its, server, 1, application);
     }

@@ -1,7 +1,7 @@
 package dev.inlay.benchmarks.load;
 
-import dev.inlay.benchmarks.rig.MeasuredProcess;
 import dev.inlay.benchmarks.rig.DatabaseServer;
+import dev.inlay.benchmarks.rig.MeasuredProcess;
 import dev.inlay.benchmarks.rig.Rig;
 import dev.inlay.testkit.process.TcpProxy;
 import java.io.IOException;

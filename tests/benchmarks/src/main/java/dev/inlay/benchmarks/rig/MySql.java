@@ -92,7 +92,8 @@ public final class MySql implements DatabaseServer {
 
     @Override
     public MeasuredProcess processes() throws IOException {
-        String pid = Files.readString(Path.of(server.execute("SELECT @@pid_file").get(0)));
+        String pid =
+                Files.readString(Path.of(server.execute("SELECT @@pid_file").get(0)));
         return new MeasuredProcess(ProcessHandle.of(Long.parseLong(pid.strip())).orElseThrow());
     }
 

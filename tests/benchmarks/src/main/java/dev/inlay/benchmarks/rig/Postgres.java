@@ -1,17 +1,15 @@
 package dev.inlay.benchmarks.rig;
 
-import java.nio.file.Path;
-import java.util.List;
 import dev.inlay.testkit.process.FreePorts;
-import dev.inlay.testkit.process.TcpProxy;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import java.util.List;
 
 /** A PostgreSQL server that writes its log before it confirms a commit. */
 public final class Postgres implements DatabaseServer {
@@ -65,7 +63,10 @@ public final class Postgres implements DatabaseServer {
 
     @Override
     public List<String> clusterProperties(String jdbcUrl) {
-        return List.of("--inlay.cluster.store=postgresql", "--spring.datasource.url=" + jdbcUrl, "--spring.datasource.username=" + USER);
+        return List.of(
+                "--inlay.cluster.store=postgresql",
+                "--spring.datasource.url=" + jdbcUrl,
+                "--spring.datasource.username=" + USER);
     }
 
     @Override

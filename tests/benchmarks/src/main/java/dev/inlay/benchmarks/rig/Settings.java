@@ -100,7 +100,8 @@ public record Settings(
     public Path libraries(String name) {
         Path libraries = repository.resolve("tests/benchmarks/target").resolve(name);
         if (!Files.isDirectory(libraries)) {
-            throw new IllegalStateException("the benchmark needs the jars in " + libraries + ", which the profile bench copies");
+            throw new IllegalStateException(
+                    "the benchmark needs the jars in " + libraries + ", which the profile bench copies");
         }
         return libraries;
     }

@@ -1,6 +1,7 @@
 package dev.inlay.component.mysql;
 
 import static java.util.Map.entry;
+
 import dev.inlay.component.InvalidComponentException;
 import dev.inlay.internal.sql.ConnectionSource;
 import dev.inlay.internal.sql.JdbcUrl;

@@ -156,6 +156,8 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
 
     @Override
     public Mono<Void> close() {
-        return Mono.fromRunnable(cleanup::dispose).then(server.close());
+        return Mono.fromRunnable(cleanup::dispose)
+                .then(Mono.fromSupplier(() -> writer).flatMap(StateWriter::close))
+                .then(server.close());
     }
 }

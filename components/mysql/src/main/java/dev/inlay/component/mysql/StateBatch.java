@@ -177,9 +177,7 @@ final class StateBatch {
         if (deletes.isEmpty()) {
             return;
         }
-        session.update(
-                MySqlKeys.deleteTexts(table.name(), "id", deletes.size()),
-                deletes.toArray());
+        session.update(MySqlKeys.deleteTexts(table.name(), "id", deletes.size()), deletes.toArray());
     }
 
     private void insert(Session session, List<Present> rows, String onConflict) throws SQLException {

@@ -80,6 +80,11 @@ final class StateWriter {
         });
     }
 
+    /** Rejects further batches, and completes after those that are waiting. */
+    Mono<Void> close() {
+        return batches.close();
+    }
+
     private static boolean isLockTimeout(Throwable failure) {
         return failure instanceof MySqlException known && known.isLockTimeout();
     }

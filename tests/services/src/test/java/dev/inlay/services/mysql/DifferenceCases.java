@@ -280,7 +280,8 @@ abstract class DifferenceCases {
                     + (vendor == Vendor.MYSQL ? "DISABLED" : "disable"));
             AtomicBoolean hasStopped = new AtomicBoolean();
             network.alterRequests(bytes -> {
-                hasStopped.compareAndSet(false, new String(bytes, StandardCharsets.ISO_8859_1).endsWith("COMMIT"));
+                hasStopped.compareAndSet(
+                        false, new String(bytes, StandardCharsets.ISO_8859_1).endsWith("autocommit = 1"));
                 return hasStopped.get() ? new byte[0] : bytes;
             });
             subscriptions.add(

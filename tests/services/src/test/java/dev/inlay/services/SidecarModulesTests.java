@@ -72,6 +72,8 @@ class SidecarModulesTests {
         STARTED.push(vault);
         vault.write(
                 "dapr/mysql", Map.of("dsn", MySqlServer.dsn(MySqlServer.shared().port())));
+        Map<String, Object> inMySql =
+                Map.of("connectionString", MySqlServer.dsn(MySqlServer.shared().port()) + "sidecar");
         vault.write("dapr/card", Map.of("pin", "1234"));
         MongoServer mongo = MongoServer.replicaSet(folder.resolve("mongo"));
         STARTED.push(mongo);
@@ -108,6 +110,8 @@ class SidecarModulesTests {
                             - {name: connectionString, secretKeyRef: {name: mysql, key: dsn}}
                             - {name: schemaName, value: sidecar}
                         """)
+                .resource(component("locks", "lock.mysql", inMySql))
+                .resource(component("tables", "pubsub.mysql", inMySql))
                 .resource(component("mqtt", "pubsub.mqtt3", Map.of("url", MOSQUITTO.url())))
                 // With an endpoint, a region and keys, the SDK looks for none of them.
                 .resource(component(
@@ -209,6 +213,21 @@ class SidecarModulesTests {
                 "[{\"operation\": \"upsert\", \"request\": {\"key\": \"item\", \"value\": \"tea\"}}]");
 
         assertThat(call("GET", "actors/Cart/ann/state/item", "")).isEqualTo("\"tea\"");
+    }
+
+    @Test
+    void locks_and_events_are_in_mysql() {
+        MySqlServer.shared()
+                .execute("INSERT INTO sidecar.inlay_pubsub_groups (topic, name) VALUES ('parcels', 'depot')");
+
+        call("POST", "publish/tables/parcels", "{\"item\":\"tea\"}");
+
+        assertThat(MySqlServer.shared().execute("SELECT data FROM sidecar.inlay_pubsub_messages"))
+                .singleElement()
+                .asString()
+                .contains("{\"item\":\"tea\"}");
+        assertThat(MySqlServer.shared().execute("SELECT step FROM sidecar.inlay_locks_version"))
+                .containsExactly("1");
     }
 
     @Test

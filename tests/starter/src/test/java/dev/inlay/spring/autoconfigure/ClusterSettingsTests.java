@@ -196,7 +196,8 @@ class ClusterSettingsTests {
     @CsvSource(
             delimiter = '|',
             value = {
-                "inlay.cluster.store=mysql | Store.mysql",
+                "inlay.cluster.store=oracle | Store.oracle",
+                "inlay.cluster.store=mysql | Add the dependency dev.inlay:inlay-component-mysql",
                 "inlay.cluster.lease=5 | at least 1s",
                 "spring.datasource.url= | has no PostgreSQL. Set spring.datasource.url",
                 "spring.datasource.url=jdbc:mysql://db.invalid/shop?password=s3cret | begins with 'jdbc:mysql:'",

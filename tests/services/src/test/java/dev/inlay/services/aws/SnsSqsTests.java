@@ -234,6 +234,8 @@ class SnsSqsTests {
 
         await(publication(broker, topic, "bad"));
 
+        // The count is approximate, and can be zero between two deliveries.
+        eventually(() -> assertThat(received).hasSizeGreaterThan(1));
         eventually(() -> assertThat(count(consumer)).isZero());
         assertThat(received).containsExactly("bad", "bad");
     }

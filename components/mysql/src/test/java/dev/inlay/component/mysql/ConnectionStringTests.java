@@ -63,7 +63,7 @@ class ConnectionStringTests {
                 "connectionString | u:s3cret@/other | different databases",
                 "tableName | state`; DROP TABLE orders | tableName",
                 "metadataTableName | a.b | metadataTableName",
-                "schemaName | my-shop | schemaName"
+                "schemaName | my`shop | schemaName"
             })
     void a_fault_is_named_without_the_password(String field, String value, String fault) {
         TestManifest manifest = TestManifest.of("state.mysql")

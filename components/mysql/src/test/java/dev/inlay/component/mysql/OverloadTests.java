@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.state.StateStore;
 import dev.inlay.state.StateStoreUnavailableException;
-import dev.inlay.state.StateValue;
-import dev.inlay.state.StoreOperation;
-import dev.inlay.state.StoreSet;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import java.io.IOException;
@@ -18,9 +15,12 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 class OverloadTests {
+
+    private static final String MEBIBYTE = "k".repeat(1 << 20);
 
     @Test
     void the_queue_has_its_limit_while_work_without_a_caller_occupies_the_threads() throws IOException {
@@ -36,11 +36,12 @@ class OverloadTests {
                     connections.add(silent.accept());
                     caller.dispose();
                 }
-                List<StoreOperation> wholeHeap = Collections.nCopies(
+                // A search is queued although the store has not read its table yet.
+                List<Mono<Void>> wholeHeap = Collections.nCopies(
                         (int) (Runtime.getRuntime().maxMemory() >> 20),
-                        new StoreSet("k", StateValue.raw(new byte[1 << 20])));
+                        Flux.defer(() -> store.keysLike(MEBIBYTE)).then());
 
-                assertThat(Calls.failureOf(Mono.when(store.transact(wholeHeap), store.transact(wholeHeap))))
+                assertThat(Calls.failureOf(Mono.when(wholeHeap)))
                         .isInstanceOf(StateStoreUnavailableException.class)
                         .hasMessageContaining("is overloaded");
             } finally {

@@ -104,10 +104,17 @@ record ConnectionSettings(
                 maxPacket(left),
                 left.remove("connectionAttributes"),
                 // As in the Go driver, all that is left.
-                left.entrySet().stream()
-                        .map(each -> each.getKey() + " = " + each.getValue())
-                        .toList(),
+                left.entrySet().stream().map(ConnectionSettings::assignment).toList(),
                 ignored);
+    }
+
+    /** The connections accept several statements in one text. */
+    private static String assignment(Map.Entry<String, String> variable) {
+        String assignment = variable.getKey() + " = " + variable.getValue();
+        if (assignment.contains(";") && !assignment.matches("[\\w@.]+ = '[^'\\\\]*';?|[^;]*;")) {
+            throw invalid(variable.getKey(), "one value, with a semicolon only in single quotes");
+        }
+        return assignment;
     }
 
     /** How long a statement waits for a lock: as the connection string says, or else until its caller has given up. */

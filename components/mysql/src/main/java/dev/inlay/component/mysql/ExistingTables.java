@@ -7,6 +7,7 @@ import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.internal.sql.TableDefinition;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Checks the tables that have the names of a format's tables, which {@code create table if not exists} would accept as they are. */
 final class ExistingTables {
@@ -33,15 +34,19 @@ final class ExistingTables {
                     throw new ForeignTableException(table.name(), column, "tablePrefix");
                 }
             }
-            String engine = session.queryFirst(
-                    "SELECT COALESCE(engine, 'none') FROM information_schema.tables" + OF_TABLE,
-                    row -> row.require(0, String.class),
-                    table.name());
-            if (!"InnoDB".equalsIgnoreCase(engine)) {
-                throw new InvalidComponentException("the table " + table.name() + " has the engine " + engine
-                        + ", but needs transactions and row locks (cure: ALTER TABLE " + table.name()
-                        + " ENGINE = InnoDB)");
-            }
+            checkEngine(session, table.name(), "InnoDB"::equalsIgnoreCase);
+        }
+    }
+
+    /** @throws InvalidComponentException if the table has an engine that is not suitable; a view has the engine "none" */
+    static void checkEngine(Session session, String table, Predicate<String> isSuitable) throws SQLException {
+        String engine = session.queryFirst(
+                "SELECT COALESCE(engine, 'none') FROM information_schema.tables" + OF_TABLE,
+                row -> row.require(0, String.class),
+                table);
+        if (engine != null && !isSuitable.test(engine)) {
+            throw new InvalidComponentException("the table " + table + " has the engine " + engine
+                    + ", which has no transactions or row locks (cure: ALTER TABLE `" + table + "` ENGINE = InnoDB)");
         }
     }
 }

@@ -49,7 +49,7 @@ record MessageSchema(String prefix) {
     SqlFormat format() {
         return new SqlFormat(
                 "the table " + messages(),
-                Server.versionMark(prefix + "pubsub_version"),
+                ServerAccess.versionMark(prefix + "pubsub_version"),
                 List.of(List.of("""
                         create table if not exists %s (
                           id integer not null auto_increment primary key,

@@ -52,7 +52,7 @@ public final class MySqlBrokerFactory implements ComponentFactory {
             throw new InvalidComponentException("metadata field 'pollInterval' is too short (expected: at least 10ms)");
         }
         BrokerSettings settings = BrokerSettings.of(context);
-        Server server = servers.shared(context);
+        ServerAccess server = servers.shared(context);
         MessageStore store = new MySqlMessages(server, schema, context.json(), settings, pollInterval);
         return new SqlBroker(server, store, context.json(), settings);
     }

@@ -14,11 +14,6 @@ final class MySqlClusterStoreFactory implements ComponentFactory {
 
     private final ServerResolver servers;
 
-    /** Creates components whose metadata names their server. */
-    MySqlClusterStoreFactory() {
-        this.servers = ServerResolver.OF_METADATA;
-    }
-
     /** The starter calls this by reflection. */
     MySqlClusterStoreFactory(Supplier<? extends ApplicationConnections> application) {
         this.servers = new ServerResolver(application);
@@ -37,7 +32,7 @@ final class MySqlClusterStoreFactory implements ComponentFactory {
     @Override
     public Component create(ComponentContext context) {
         MySqlMembers members = new MySqlMembers(ServerResolver.tablePrefix(context) + "cluster_");
-        Server server = servers.shared(context);
+        ServerAccess server = servers.shared(context);
         return new SqlClusterStore(
                 server,
                 server.database(),

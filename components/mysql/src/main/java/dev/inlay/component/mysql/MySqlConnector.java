@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout that of a call, for messages
  * @param idleTransactionTimeout zero for none
  */
-record MySqlConnector(Login login, @Nullable String schema, Duration timeout, Duration idleTransactionTimeout)
+record MySqlConnector(SessionOpener opener, @Nullable String schema, Duration timeout, Duration idleTransactionTimeout)
         implements Connector {
 
     /**
@@ -37,13 +37,13 @@ record MySqlConnector(Login login, @Nullable String schema, Duration timeout, Du
 
     @Override
     public String address() {
-        return login.address();
+        return opener.address();
     }
 
     /** Fails if the server is read-only. Creates the schema if there is none. */
     @Override
     public Session open() throws SQLException {
-        Session session = login.open();
+        Session session = opener.open();
         try {
             session.execute(SESSION);
             // Repeatable read locks the gaps between keys, so that writers of new keys deadlock.
@@ -58,7 +58,7 @@ record MySqlConnector(Login login, @Nullable String schema, Duration timeout, Du
                     .get(0);
             session.limitPacket(Math.min(session.maxPacket(), variables.maxPacket()));
             MySqlProbes.checkWritable(session);
-            Transactions.install(session, variables.isMariaDb(), idleTransactionTimeout, variables.waitTimeout());
+            AutoCommitSwitch.install(session, variables.isMariaDb(), idleTransactionTimeout, variables.waitTimeout());
             // With several hosts, MariaDB's driver answers a ping by connecting again, to a session without these
             // settings.
             session.validateWith("SELECT 1");

@@ -37,7 +37,7 @@ public final class MySqlLockStoreFactory implements ComponentFactory {
     @Override
     public Component create(ComponentContext context) {
         MySqlLocks locks = new MySqlLocks(ServerResolver.tablePrefix(context) + "locks");
-        Server server = servers.shared(context);
+        ServerAccess server = servers.shared(context);
         return new SqlLockStore(server, server.database(), locks, context.time());
     }
 }

@@ -1,6 +1,5 @@
 package dev.inlay.component.mysql;
 
-import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
@@ -23,20 +22,20 @@ record MySqlLocks(String table) implements LockStatements {
     private static final String IS_HELD = " where lock_key = ? and owner = ? and expires_at > " + NOW;
 
     private static final int MAX_KEY_BYTES = 3_072;
-    private static final int PAGE_ROWS = 500;
-    private static final int MAX_PAGES = 200;
+    private static final int MAX_CLEANUP_ROWS = 100_000;
 
     /** Add steps at the end, and never change one that was released. */
     @Override
     public SqlFormat format() {
         return new SqlFormat(
-                "the table " + table, Server.versionMark(table + "_version"), List.of(List.of("""
+                "the table " + table, ServerAccess.versionMark(table + "_version"), List.of(List.of("""
                 create table if not exists %s (
                   lock_key varbinary(3072) not null primary key,
                   owner blob,
                   expires_at bigint not null,
                   token bigint not null
-                ) engine = InnoDB row_format = dynamic""".formatted(table))));
+                ) engine = InnoDB row_format = dynamic""".formatted(
+                                table))));
     }
 
     @Override
@@ -74,23 +73,15 @@ record MySqlLocks(String table) implements LockStatements {
                 : UnlockStatus.LOCK_BELONGS_TO_OTHERS;
     }
 
-    /** Reads first, because a delete would lock each row that it looks at. */
     @Override
     public long cleanUp(Session session) throws SQLException {
-        String isOld = " where greatest(expires_at, token) < " + NOW + " - 600000000";
+        ExpiredRows old = new ExpiredRows(table, "lock_key", "greatest(expires_at, token) < " + NOW + " - 600000000");
         long deleted = 0;
-        for (int page = 0; page < MAX_PAGES; page++) {
-            List<String> keys = session.query(
-                    "select lock_key from " + table + isOld + " limit " + PAGE_ROWS,
-                    row -> row.require(0, String.class));
-            if (!keys.isEmpty()) {
-                deleted +=
-                        session.update(MySqlKeys.deleteTexts(table, "lock_key", keys.size()) + isOld, keys.toArray());
-            }
-            if (keys.size() < PAGE_ROWS) {
-                break;
-            }
-        }
+        long last;
+        do {
+            last = old.deletePage(session);
+            deleted += last;
+        } while (last > 0 && deleted < MAX_CLEANUP_ROWS);
         return deleted;
     }
 }

@@ -48,7 +48,7 @@ record MySqlMembers(String prefix) implements MemberStatements {
                   content longtext character set utf8mb4 not null
                 ) engine = InnoDB row_format = dynamic""".formatted(prefix)));
         first.addAll(JobTables.createInMySql(prefix + "jobs", prefix + "scheduler_replicas"));
-        return new SqlFormat("the table " + members(), Server.versionMark(prefix + "version"), List.of(first));
+        return new SqlFormat("the table " + members(), ServerAccess.versionMark(prefix + "version"), List.of(first));
     }
 
     private String members() {

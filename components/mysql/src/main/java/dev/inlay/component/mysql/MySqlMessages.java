@@ -33,7 +33,7 @@ final class MySqlMessages implements MessageStore {
     private static final int PAGE_BYTES = 1 << 20;
     private static final int EXPIRY_ROWS = 1_000;
 
-    private final Server server;
+    private final ServerAccess server;
     private final Database database;
     private final MessageSchema schema;
     private final MessageTaker taker;
@@ -42,7 +42,8 @@ final class MySqlMessages implements MessageStore {
     private final Duration pollInterval;
     private volatile @Nullable Readers readers;
 
-    MySqlMessages(Server server, MessageSchema schema, JsonCodec json, BrokerSettings settings, Duration pollInterval) {
+    MySqlMessages(
+            ServerAccess server, MessageSchema schema, JsonCodec json, BrokerSettings settings, Duration pollInterval) {
         this.server = server;
         this.database = server.database();
         this.schema = schema;

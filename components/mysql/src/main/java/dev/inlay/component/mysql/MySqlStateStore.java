@@ -34,7 +34,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
     private static final Logger LOG = LoggerFactory.getLogger(MySqlStateStore.class);
 
     private final ComponentContext context;
-    private final Server server;
+    private final ServerAccess server;
     private final Database database;
 
     /** Reads wait for no locks, so they take a session as it is. */
@@ -45,6 +45,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
     private final Disposable.Swap cleanup = Disposables.swap();
 
     private volatile @Nullable StateTable table;
+    private volatile @Nullable StateTable joinedTable;
     private volatile @Nullable StateWriter writer;
     private volatile @Nullable StateReader reader;
 
@@ -52,7 +53,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
     private volatile String place = "";
 
     /** @param cleanupInterval how often expired rows are deleted; zero or less for never */
-    MySqlStateStore(ComponentContext context, Server server, StateSchema schema, Duration cleanupInterval) {
+    MySqlStateStore(ComponentContext context, ServerAccess server, StateSchema schema, Duration cleanupInterval) {
         this.context = context;
         this.server = server;
         this.database = server.database();
@@ -82,6 +83,8 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
         StateTable prepared = new StateTable(schema, columns, server.countsFoundRows());
         writer = new StateWriter(prepared, database);
         reader = new StateReader(prepared, reads);
+        // The connections of an application count the rows that a statement has found.
+        joinedTable = new StateTable(schema, columns, true);
         table = prepared;
         ExpiryCleanup work = new ExpiryCleanup(
                 recent -> database.run(0, session -> prepared.claimCleanup(session, recent)),
@@ -93,7 +96,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
     public Mono<WorkflowIndex> workflowIndex(String app) {
         WorkflowTables tables = new WorkflowTables(schema.table(), WorkflowTables.Dialect.MYSQL);
         Mono<Boolean> migration = database.run(0, session -> {
-            new BlockingMigrator(session.connection(), Server.DIALECT, tables.format()).migrate();
+            new BlockingMigrator(session.connection(), ServerAccess.DIALECT, tables.format()).migrate();
             return true;
         });
         // There is no lock, so another instance may have recorded the version first.
@@ -107,9 +110,13 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
                 .after(migrated);
     }
 
+    private static <T> T initialized(@Nullable T part) {
+        return Objects.requireNonNull(part, "the state store is not initialized");
+    }
+
     @Override
     StateTable table() {
-        return Objects.requireNonNull(table, "the state store is not initialized");
+        return initialized(table);
     }
 
     @Override
@@ -119,14 +126,12 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
 
     @Override
     <T> Mono<T> readShared(List<String> keys, Function<List<StateTable.Entry>, Mono<T>> use, Mono<T> alone) {
-        return Mono.defer(() -> Objects.requireNonNull(reader, "the state store is not initialized")
-                .read(keys, use, alone));
+        return Mono.defer(() -> initialized(reader).read(keys, use, alone));
     }
 
     @Override
     Mono<Void> write(StateChange change) {
-        return Mono.defer(() -> Objects.requireNonNull(writer, "the state store is not initialized")
-                .write(change));
+        return Mono.defer(() -> initialized(writer).write(change));
     }
 
     /** Asks for each call, because a connection of the application can lead to another database each time. */
@@ -141,7 +146,7 @@ final class MySqlStateStore extends StateOperations implements JoinableStore, In
                 .flatMap(product -> transaction.withSession(CallerSession::of))
                 .filterWhen(
                         caller -> caller.place().equals(place) ? Mono.just(true) : current.map(caller.place()::equals))
-                .map(caller -> new JoinedStateStore(table().forApplication(), transaction, caller));
+                .map(caller -> new JoinedStateStore(initialized(joinedTable), transaction, caller));
     }
 
     @Override

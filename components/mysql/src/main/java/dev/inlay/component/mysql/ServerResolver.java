@@ -64,17 +64,17 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
      *
      * @throws InvalidComponentException if there is none, or a setting has no valid value
      */
-    Server shared(ComponentContext context) {
+    ServerAccess shared(ComponentContext context) {
         return server(context, true);
     }
 
     /** A state store with a connection string has a pool of its own, unless it sets the size. */
-    Server ofState(ComponentContext context) {
+    ServerAccess ofState(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
         return server(context, metadata.find("connectionString") == null || metadata.find("maxConns") != null);
     }
 
-    private Server server(ComponentContext context, boolean isShared) {
+    private ServerAccess server(ComponentContext context, boolean isShared) {
         ComponentMetadata metadata = context.metadata();
         int seconds = metadata.number("timeoutInSeconds", DEFAULT_TIMEOUT_SECONDS);
         Duration timeout = Duration.ofSeconds(seconds > 0 ? seconds : DEFAULT_TIMEOUT_SECONDS);
@@ -83,10 +83,13 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
         String connectionString = metadata.find("connectionString");
         String schemaName = metadata.find("schemaName");
         if (connectionString == null) {
-            Login login = new ApplicationLogin(source(), timeout);
+            SessionOpener opener = new ApplicationOpener(source(), timeout);
             String schema = schemaName == null ? null : checkedDatabase("schemaName", schemaName);
             return server(
-                    context, new MySqlConnector(login, schema, timeout, idleTimeout), LockTimeout.after(timeout), true);
+                    context,
+                    new MySqlConnector(opener, schema, timeout, idleTimeout),
+                    LockTimeout.after(timeout),
+                    true);
         }
         Dsn dsn = Dsn.parse(connectionString);
         ConnectionSettings settings = ConnectionSettings.of(dsn, metadata.find("pemPath"), timeout);
@@ -100,11 +103,11 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
                             String.join(", ", settings.ignored()));
         }
         MySqlConnector connector =
-                new MySqlConnector(new DsnLogin(settings, schema, isShared), schema, timeout, idleTimeout);
+                new MySqlConnector(new DsnOpener(settings, schema, isShared), schema, timeout, idleTimeout);
         return server(context, connector, settings.lockTimeout(), isShared);
     }
 
-    private static Server server(
+    private static ServerAccess server(
             ComponentContext context, MySqlConnector connector, LockTimeout lockTimeout, boolean isShared) {
         int size = context.metadata().number("maxConns", CONNECTIONS);
         PoolKey key = new PoolKey(
@@ -114,7 +117,7 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
         String name = isShared ? "inlay-mysql" : "inlay-" + context.name();
         Supplier<SharedPools.Share<MySqlConnector>> pool = () -> SharedPools.Share.exclusive(
                 connector, new ConnectionPool(name, connector, key.size(), key.maxIdleTime(), context.time()));
-        return new Server(
+        return new ServerAccess(
                 isShared ? POOLS.acquire(context.app(), key, pool) : pool.get(), lockTimeout, isShared, context.time());
     }
 

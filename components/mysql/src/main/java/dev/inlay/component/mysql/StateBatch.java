@@ -1,7 +1,6 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.internal.sql.MySqlKeys;
-import dev.inlay.internal.sql.Session;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -10,10 +9,9 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,11 +22,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies many changes with at most four statements, in one transaction: it locks the rows that have conditions, decides on each change,
+ * Applies many changes in one transaction of two round trips: it locks the rows that have conditions, decides on each change,
  * and writes what is left at the end. Only for a table that compares keys exactly. Blocks.
  *
  * <p>A key without a row cannot be locked. If a change has relied on that, the key is inserted, so that the batch fails when another
@@ -65,13 +63,14 @@ final class StateBatch {
     }
 
     /** Returns for each change the condition that it has failed; empty for one that was applied. */
-    List<Optional<RuntimeException>> apply(Session session, List<StateChange> changes) throws SQLException {
-        lock(session, changes);
+    List<Optional<RuntimeException>> apply(PipelinedTransaction transaction, List<StateChange> changes)
+            throws SQLException {
+        lock(transaction, changes);
         List<Optional<RuntimeException>> results = new ArrayList<>();
         for (StateChange change : changes) {
             results.add(decide(change));
         }
-        write(session);
+        write(transaction);
         return results;
     }
 
@@ -80,7 +79,7 @@ final class StateBatch {
                 || (operation instanceof StoreSet set && set.concurrency() == Concurrency.FIRST_WRITE);
     }
 
-    private void lock(Session session, List<StateChange> changes) throws SQLException {
+    private void lock(PipelinedTransaction transaction, List<StateChange> changes) throws SQLException {
         List<String> withValue = changes.stream()
                 .flatMap(change -> change.expected().stream())
                 .map(ExpectedValue::key)
@@ -94,21 +93,22 @@ final class StateBatch {
         if (conditional.isEmpty()) {
             return;
         }
-        String value =
-                withValue.isEmpty() ? "NULL" : "IF(id IN " + MySqlKeys.markers(withValue.size()) + ", value, NULL)";
-        session.queryWhile(
-                "SELECT " + value + ", " + StateTable.OTHER_COLUMNS + ", " + StateTable.IS_LIVE + " FROM "
-                        + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN " + MySqlKeys.markers(conditional.size())
-                        + " FOR UPDATE",
-                row -> {
-                    StateTable.Entry entry = StateTable.entry(row);
-                    locked.add(entry.key());
-                    if (row.require(5, Boolean.class)) {
-                        stored.put(entry.key(), new Present(entry.etag(), entry::stored, null));
-                    }
-                    return true;
-                },
-                Stream.concat(withValue.stream(), conditional.stream()).toArray());
+        String value = withValue.isEmpty() ? "NULL" : "IF(id IN " + Literals.list(withValue) + ", value, NULL)";
+        transaction.query(
+                "SELECT id, " + StateTable.IS_LIVE + ", eTag, " + value + ", isbinary FROM " + table.name()
+                        + " FORCE INDEX (PRIMARY) WHERE id IN " + Literals.list(conditional) + " FOR UPDATE",
+                this::remember);
+    }
+
+    private void remember(ResultSet row) throws SQLException {
+        String key = row.getString(1);
+        locked.add(key);
+        if (row.getBoolean(2)) {
+            String json = row.getString(4);
+            StateTable.Entry entry = new StateTable.Entry(
+                    key, json == null ? null : new ValueColumn(json, row.getBoolean(5)), row.getString(3), null);
+            stored.put(key, new Present(entry.etag(), entry::stored, null));
+        }
     }
 
     private @Nullable Present present(String key, Map<String, Optional<Present>> own) {
@@ -154,7 +154,7 @@ final class StateBatch {
         return new Present(etag, () -> new StoredValue(set.value(), etag, null, Map.of()), set);
     }
 
-    private void write(Session session) throws SQLException {
+    private void write(PipelinedTransaction transaction) {
         List<Present> inserts = new ArrayList<>();
         List<Present> upserts = new ArrayList<>();
         List<String> deletes = new ArrayList<>();
@@ -168,37 +168,35 @@ final class StateBatch {
                 deletes.add(key);
             }
         });
-        insert(session, inserts, "");
+        insert(transaction, inserts, "");
         insert(
-                session,
+                transaction,
                 upserts,
                 " ON DUPLICATE KEY UPDATE value = VALUES(value), isbinary = VALUES(isbinary), eTag = VALUES(eTag),"
                         + " expiredate = VALUES(expiredate)");
-        if (deletes.isEmpty()) {
-            return;
+        if (!deletes.isEmpty()) {
+            List<String> keys = deletes.stream().map(StateBatch::converted).toList();
+            transaction.update(MySqlKeys.delete(table.name(), "id", keys));
         }
-        session.update(MySqlKeys.deleteTexts(table.name(), "id", deletes.size()), deletes.toArray());
     }
 
-    private void insert(Session session, List<Present> rows, String onConflict) throws SQLException {
-        if (rows.isEmpty()) {
-            return;
+    private static String converted(String text) {
+        return "CONVERT(" + Literals.of(text) + " USING utf8mb4)";
+    }
+
+    private void insert(PipelinedTransaction transaction, List<Present> rows, String onConflict) {
+        if (!rows.isEmpty()) {
+            String start = "INSERT INTO " + table.name() + StateTable.COLUMNS + " VALUES ";
+            transaction.update(rows.stream().map(this::values).collect(Collectors.joining(", ", start, onConflict)));
         }
-        List<@Nullable Object> values = new ArrayList<>();
-        long bytes = StateTable.STATEMENT_BYTES;
-        for (Present row : rows) {
-            StoreSet set = Objects.requireNonNull(row.write());
-            ValueColumn value = ValueColumn.of(set.value(), table.columns().parsesJson());
-            bytes += 2 * value.sentBytes() + 6L * set.key().length() + 2L * StateTable.VALUES.length();
-            values.addAll(Arrays.<@Nullable Object>asList(
-                    value.json(), value.isBinary(), row.etag(), StateTable.secondsToLive(set), set.key()));
-        }
-        if (bytes > session.maxPacket()) {
-            throw new SQLException("the batch does not fit into max_allowed_packet");
-        }
-        session.update(
-                "INSERT INTO " + table.name() + StateTable.COLUMNS + " VALUES "
-                        + String.join(", ", Collections.nCopies(rows.size(), StateTable.VALUES)) + onConflict,
-                values.toArray());
+    }
+
+    private String values(Present row) {
+        StoreSet set = Objects.requireNonNull(row.write());
+        ValueColumn value = ValueColumn.of(set.value(), table.columns().parsesJson());
+        Long seconds = StateTable.secondsToLive(set);
+        return "(" + Literals.of(value.json()) + ", " + value.isBinary() + ", " + Literals.of(row.etag()) + ", "
+                + (seconds == null ? "NULL" : "CURRENT_TIMESTAMP + INTERVAL " + seconds + " SECOND") + ", "
+                + Literals.of(set.key()) + ")";
     }
 }

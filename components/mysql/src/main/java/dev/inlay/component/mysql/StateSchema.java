@@ -43,7 +43,8 @@ record StateSchema(String table, String metadataTable) {
             throw MySqlException.withAdviceOnRights(
                     e, List.of(createMetadata(), createTable(keyType)), metadataTable + ", " + table);
         }
-        checkEngine(session);
+        // Releases have accepted every other engine for state.
+        ExistingTables.checkEngine(session, table, engine -> !engine.matches("(?i)MyISAM|Aria|MEMORY"));
         return columns(session, "ALTER TABLE `" + table + "` MODIFY id " + keyType + " NOT NULL");
     }
 
@@ -86,19 +87,7 @@ record StateSchema(String table, String metadataTable) {
                 "SELECT CAST(value AS SIGNED) FROM `" + metadataTable + "` WHERE id = " + row,
                 version -> "REPLACE INTO `" + metadataTable + "` (id, value) VALUES (" + row + ", '" + version + "')");
         SqlFormat format = new SqlFormat("the table " + name, mark, List.of(List.of(statement)), name);
-        new BlockingMigrator(session.connection(), Server.DIALECT, format).migrate();
-    }
-
-    private void checkEngine(Session session) throws SQLException {
-        List<String> engines = session.query(
-                "SELECT engine FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?"
-                        + " AND engine IN ('MyISAM', 'Aria', 'MEMORY')",
-                row -> row.require(0, String.class),
-                table);
-        if (!engines.isEmpty()) {
-            throw new InvalidComponentException("the table " + table + " has the engine " + engines.get(0)
-                    + ", which has no transactions (cure: ALTER TABLE `" + table + "` ENGINE = InnoDB)");
-        }
+        new BlockingMigrator(session.connection(), ServerAccess.DIALECT, format).migrate();
     }
 
     private Columns columns(Session session, String exactKeys) throws SQLException {

@@ -1,7 +1,6 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.error.StateError;
-import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
@@ -39,14 +38,11 @@ final class StateTable {
 
     static final int PAGE_ROWS = 1_000;
 
-    /** So many of the longest keys fit into a packet of 1 MiB. */
-    private static final int EXPIRY_ROWS = 250;
-
     /** Larger values of a bulk read are read one by one, so that a page has at most 4 MiB. */
     private static final int MAX_VALUE_IN_PAGE = 16 << 10;
 
     /** What a statement has beside its value, with the longest key twice. */
-    static final int STATEMENT_BYTES = 8 << 10;
+    private static final int STATEMENT_BYTES = 8 << 10;
 
     static final String IS_LIVE = "(expiredate IS NULL OR expiredate > CURRENT_TIMESTAMP)";
     private static final String IS_EXPIRED = "expiredate <= CURRENT_TIMESTAMP";
@@ -59,8 +55,8 @@ final class StateTable {
     private static final String JSON = "CONVERT(? USING utf8mb4)";
 
     static final String COLUMNS = " (value, isbinary, eTag, expiredate, id)";
-    static final String VALUES = "(" + JSON + ", ?, ?, " + EXPIRY + ", ?)";
-    static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
+    private static final String VALUES = "(" + JSON + ", ?, ?, " + EXPIRY + ", ?)";
+    private static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
 
     /** The beginning of a pattern, up to its first wildcard. */
     private static final Pattern LITERAL = Pattern.compile("(?s)(?:[^%_\\\\]|\\\\.)++");
@@ -87,7 +83,7 @@ final class StateTable {
         }
     }
 
-    /** @param countsFoundRows whether the connections may; see {@link Server#countsFoundRows} */
+    /** @param countsFoundRows whether the connections may; see {@link ServerAccess#countsFoundRows} */
     StateTable(StateSchema schema, StateSchema.Columns columns, boolean countsFoundRows) {
         this.countsFoundRows = countsFoundRows;
         this.table = "`" + schema.table() + "`";
@@ -129,7 +125,7 @@ final class StateTable {
     }
 
     /** Reads the value and then {@link #OTHER_COLUMNS}. */
-    static Entry entry(Row row) {
+    private static Entry entry(Row row) {
         String value = row.get(0, String.class);
         Long expiry = row.get(3, Long.class);
         return new Entry(
@@ -174,11 +170,6 @@ final class StateTable {
 
     StateSchema.Columns columns() {
         return columns;
-    }
-
-    /** The same table on connections that the application has configured. */
-    StateTable forApplication() {
-        return new StateTable(schema, columns, true);
     }
 
     /** Whether {@link #apply} needs only one statement. */
@@ -330,14 +321,7 @@ final class StateTable {
         if (!columns.isExact()) {
             return session.update("DELETE FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + PAGE_ROWS) == PAGE_ROWS;
         }
-        // Reads first, because a delete would wait for the rows that transactions of the application have locked.
-        List<String> keys = session.query(
-                "SELECT id FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + EXPIRY_ROWS,
-                row -> row.require(0, String.class));
-        if (!keys.isEmpty()) {
-            session.update(MySqlKeys.deleteTexts(table, "id", keys.size()) + " WHERE " + IS_EXPIRED, keys.toArray());
-        }
-        return keys.size() == EXPIRY_ROWS;
+        return new ExpiredRows(table, "id", IS_EXPIRED).deletePage(session) > 0;
     }
 
     private static List<Entry> find(Session session, String sql, String key) throws SQLException {

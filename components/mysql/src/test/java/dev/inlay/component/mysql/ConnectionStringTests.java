@@ -60,6 +60,7 @@ class ConnectionStringTests {
                 "connectionString | u:s3cret@/?tls=yes | skip-verify",
                 "connectionString | u:s3cret@/?timeout=soon | a duration",
                 "connectionString | u:s3cret@/?serverPubKey=mine | serverPubKey",
+                "connectionString | u:s3cret@/?wait_timeout=1%3BDO+1 | one value",
                 "connectionString | u:s3cret@/other | different databases",
                 "tableName | state`; DROP TABLE orders | tableName",
                 "metadataTableName | a.b | metadataTableName",

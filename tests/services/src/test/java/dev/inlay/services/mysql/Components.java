@@ -18,9 +18,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** Creates components as the starter does, on the connections of an application, and closes those that it has opened. */
 final class Components implements AfterEachCallback {
 
+    private static final ConnectionSource.Opener DRIVER = DriverManager::getConnection;
+
     private final List<Component> opened = new CopyOnWriteArrayList<>();
 
-    private record Source(String url) implements ConnectionSource, ApplicationConnections {
+    private record Source(String url, Opener opener) implements ConnectionSource, ApplicationConnections {
 
         @Override
         public ConnectionSource source() {
@@ -34,7 +36,7 @@ final class Components implements AfterEachCallback {
 
         @Override
         public Login login() {
-            return new Login(url, new Properties(), DriverManager::getConnection, List.of());
+            return new Login(url, new Properties(), opener, List.of());
         }
 
         @Override
@@ -45,11 +47,20 @@ final class Components implements AfterEachCallback {
 
     /** @param kind as in the name of the factory, such as {@code LockStore} */
     static TestManifest manifest(String kind, String url) {
+        return manifest(kind, new Source(url, DRIVER));
+    }
+
+    /** On a data source of the driver, which ignores Inlay's properties. */
+    static TestManifest withFixedSettings(String kind, String url) {
+        return manifest(kind, new Source(url, (changed, ignored) -> DriverManager.getConnection(url)));
+    }
+
+    private static TestManifest manifest(String kind, Source source) {
         try {
             Constructor<?> factory = Class.forName("dev.inlay.component.mysql.MySql" + kind + "Factory")
                     .getDeclaredConstructor(Supplier.class);
             factory.setAccessible(true);
-            Supplier<ApplicationConnections> application = () -> new Source(url);
+            Supplier<ApplicationConnections> application = () -> source;
             return TestManifest.of((ComponentFactory) factory.newInstance(application));
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(kind, e);

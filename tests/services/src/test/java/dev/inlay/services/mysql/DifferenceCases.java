@@ -17,6 +17,8 @@ import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.SubscribeRequest;
 import dev.inlay.state.StateStore;
+import dev.inlay.state.StoreDelete;
+import dev.inlay.state.StoreOperation;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.internal.job.TestJobs;
@@ -172,7 +174,7 @@ abstract class DifferenceCases {
         server.execute("CREATE TABLE " + database + ".inlay_locks (door int primary key)");
 
         assertThatThrownBy(() -> cluster(url))
-                .hasMessageContainingAll("MyISAM", "ALTER TABLE inlay_cluster_list ENGINE = InnoDB");
+                .hasMessageContainingAll("MyISAM", "ALTER TABLE `inlay_cluster_list` ENGINE = InnoDB");
         assertThatThrownBy(() -> components.open(Components.manifest("LockStore", url), LockStore.class))
                 .hasMessageContainingAll("inlay_locks", "tablePrefix");
     }
@@ -369,6 +371,74 @@ abstract class DifferenceCases {
             assertThat(waiting).succeedsWithin(Calls.TIMEOUT);
         }
         assertThat(Stores.read(store, "locked")).isEqualTo("1");
+    }
+
+    @Test
+    void theTextsOfABatchStayTextWhetherOrNotBackslashesEscape() {
+        List<String> texts = List.of("it's", "\\", "\\'); DELETE FROM state; -- ", "?;", "{fn now()}", "東京😀", "a\0b");
+        for (String mode : List.of("ANSI_QUOTES", "NO_BACKSLASH_ESCAPES")) {
+            String withMode = url + "&sessionVariables=sql_mode=" + mode;
+            StateStore store = components.open(Components.manifest("StateStore", withMode), StateStore.class);
+            String value = "\"" + mode + " it's \\\\ ; é\"";
+
+            Calls.await(store.transact(texts.stream()
+                    .<StoreOperation>map(text -> Stores.write(text, value))
+                    .toList()));
+            texts.forEach(text -> assertThat(Stores.read(store, text)).as(text).isEqualTo(value));
+
+            Calls.await(store.transact(texts.stream()
+                    .<StoreOperation>map(text -> new StoreDelete(text))
+                    .toList()));
+            assertThat(server.execute("SELECT id FROM " + database + ".state")).isEmpty();
+        }
+    }
+
+    @Test
+    void aBatchWhoseLastStatementFailsLeavesNothingBehindAlsoOnADataSourceThatIgnoresProperties() {
+        for (TestManifest manifest :
+                List.of(Components.manifest("StateStore", url), Components.withFixedSettings("StateStore", url))) {
+            StateStore store = components.open(manifest, StateStore.class);
+            Calls.await(store.transact(List.of(Stores.write("a", "1"), Stores.write("kept", "1"))));
+            server.execute("CREATE TRIGGER IF NOT EXISTS " + database + ".guard BEFORE DELETE ON " + database
+                    + ".state FOR EACH ROW SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'guarded'");
+
+            assertThat(failureOf(store.transact(List.of(Stores.write("a", "2"), new StoreDelete("kept")))))
+                    .hasMessageContaining("guarded");
+
+            assertThat(Stores.read(store, "a")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void eachJobOfABatchGetsItsOwnResultOnADataSourceThatIgnoresProperties() {
+        JobStore jobs = components
+                .open(Components.withFixedSettings("ClusterStore", url), ClusterStore.class)
+                .jobs("default", "shop");
+
+        assertThat(result(Flux.range(0, 100)
+                        .flatMap(each -> jobs.create(job("job" + each / 2), false, null, false))
+                        .filter(isNew -> isNew)
+                        .count()))
+                .isEqualTo(50);
+    }
+
+    @Test
+    void theComponentsOfAnInstanceOpenAtMostNineConnections() {
+        StateStore store = components.open(Components.manifest("StateStore", url), StateStore.class);
+        LockStore locks = components.open(Components.manifest("LockStore", url), LockStore.class);
+        MessageBroker broker = broker();
+        JobStore jobs = jobs();
+
+        Calls.await(Flux.range(0, 300)
+                .flatMap(each -> Mono.when(
+                        store.set(Stores.write("key" + each, "1")),
+                        locks.tryLock("door" + each, "ann", HOUR),
+                        broker.publish(message("orders", "", "text")),
+                        jobs.create(job("job" + each), false, null, false)))
+                .then());
+
+        assertThat(server.execute("SELECT id FROM information_schema.processlist WHERE db = '" + database + "'"))
+                .hasSizeBetween(2, 9);
     }
 
     @Test

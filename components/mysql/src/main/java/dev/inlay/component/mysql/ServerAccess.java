@@ -20,7 +20,7 @@ import java.util.List;
 import reactor.core.publisher.Mono;
 
 /** One component's access to MySQL or MariaDB. Calls fail with {@link MySqlException}. */
-final class Server implements SqlServer {
+final class ServerAccess implements SqlServer {
 
     /** Each change of a table commits, and all of them can be repeated, so there is no lock that a crash or a pause could leave. */
     static final SqlDialect DIALECT = new SqlDialect(
@@ -32,7 +32,11 @@ final class Server implements SqlServer {
     private final boolean countsFoundRows;
     private final TimeSource time;
 
-    Server(SharedPools.Share<MySqlConnector> share, LockTimeout lockTimeout, boolean countsFoundRows, TimeSource time) {
+    ServerAccess(
+            SharedPools.Share<MySqlConnector> share,
+            LockTimeout lockTimeout,
+            boolean countsFoundRows,
+            TimeSource time) {
         this.share = share;
         this.database = new Database(share.pool(), lockTimeout, share.context().timeout());
         this.countsFoundRows = countsFoundRows;

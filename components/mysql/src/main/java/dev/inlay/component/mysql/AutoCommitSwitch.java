@@ -13,7 +13,7 @@ import java.time.Duration;
  *
  * @param afterwards returns the session to auto-commit mode
  */
-record Transactions(String begin, String afterwards) implements TransactionControl {
+record AutoCommitSwitch(String begin, String afterwards) implements TransactionControl {
 
     /**
      * @param idleTimeout after this time without a statement, the server rolls a transaction back and closes the connection; zero for never
@@ -22,18 +22,18 @@ record Transactions(String begin, String afterwards) implements TransactionContr
     static void install(Session session, boolean isMariaDb, Duration idleTimeout, long waitTimeout)
             throws SQLException {
         long seconds = idleTimeout.plusMillis(999).toSeconds();
-        if (seconds > 0 && !isMariaDb) {
-            // MySQL has one timeout for all idle sessions, so it is short only during a transaction.
-            session.controlTransactions(new Transactions(
-                    "SET wait_timeout = " + seconds + ", autocommit = 0",
-                    "SET wait_timeout = " + waitTimeout + ", autocommit = 1"));
-            return;
-        }
-        if (seconds > 0) {
+        AutoCommitSwitch control = new AutoCommitSwitch("SET autocommit = 0", "SET autocommit = 1");
+        if (seconds > 0 && isMariaDb) {
             session.execute("SET idle_transaction_timeout = " + seconds + ", idle_write_transaction_timeout = "
                     + seconds + ", idle_readonly_transaction_timeout = " + seconds);
+        } else if (seconds > 0) {
+            // MySQL has one timeout for all idle sessions, so it is short only during a transaction.
+            control = new AutoCommitSwitch(
+                    "SET wait_timeout = " + seconds + ", autocommit = 0",
+                    "SET wait_timeout = " + waitTimeout + ", autocommit = 1");
         }
-        session.controlTransactions(new Transactions("SET autocommit = 0", "SET autocommit = 1"));
+        session.controlTransactions(control);
+        PipelinedTransaction.prepare(session, control);
     }
 
     @Override

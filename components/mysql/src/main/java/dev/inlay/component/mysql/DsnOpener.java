@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import org.mariadb.jdbc.Driver;
@@ -17,9 +16,9 @@ import org.mariadb.jdbc.Driver;
 /**
  * Connects as a connection string says, with MariaDB's driver.
  *
- * @param countsFoundRows see {@link Server#countsFoundRows}
+ * @param countsFoundRows see {@link ServerAccess#countsFoundRows}
  */
-record DsnLogin(ConnectionSettings settings, String schema, boolean countsFoundRows) implements Login {
+record DsnOpener(ConnectionSettings settings, String schema, boolean countsFoundRows) implements SessionOpener {
 
     private static final String AUTHENTICATION = "mysql_native_password,caching_sha2_password,client_ed25519,parsec";
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
@@ -79,13 +78,14 @@ record DsnLogin(ConnectionSettings settings, String schema, boolean countsFoundR
                 AUTHENTICATION + (settings.allowsCleartextPasswords() ? ",mysql_clear_password" : ""));
         // MySQL's caching_sha2_password needs it without TLS. The Go driver does the same.
         options.setProperty("allowPublicKeyRetrieval", "true");
+        options.setProperty("allowMultiQueries", "true");
         options.setProperty("allowLocalInfile", "false");
         options.setProperty("permitRedirect", "false");
         options.setProperty("useAffectedRows", Boolean.toString(!countsFoundRows));
         // The bulk protocol does not count the rows of each statement.
         options.setProperty("useBulkStmtsForInserts", "false");
-        options.setProperty("connectTimeout", millis(settings.connectTimeout()));
-        options.setProperty("socketTimeout", millis(settings.readTimeout()));
+        options.setProperty("connectTimeout", SessionOpener.millis(settings.connectTimeout()));
+        options.setProperty("socketTimeout", SessionOpener.millis(settings.readTimeout()));
         String attributes = settings.attributes();
         if (attributes != null) {
             options.setProperty("connectionAttributes", attributes);
@@ -95,10 +95,6 @@ record DsnLogin(ConnectionSettings settings, String schema, boolean countsFoundR
             options.setProperty("serverSslCert", certificates(authorities));
         }
         return Objects.requireNonNull(new Driver().connect("jdbc:mariadb://" + settings.dsn() + "/", options));
-    }
-
-    private static String millis(Duration duration) {
-        return Long.toString(Math.min(duration.toMillis(), Integer.MAX_VALUE));
     }
 
     /** The text, because the driver would take a name for a URL. Read for each connection, so that the file can be replaced. */

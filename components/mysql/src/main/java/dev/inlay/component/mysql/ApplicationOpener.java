@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param timeout for each response
  */
-record ApplicationLogin(ConnectionSource source, Duration timeout) implements Login {
+record ApplicationOpener(ConnectionSource source, Duration timeout) implements SessionOpener {
 
     /** What the statements rely on. A driver ignores the names that only the other one has. */
     private static final Map<String, String> REQUIRED = Map.ofEntries(
@@ -34,11 +34,17 @@ record ApplicationLogin(ConnectionSource source, Duration timeout) implements Lo
             entry("secondsBeforeRetrySource", "0"),
             // Many statements have a varying number of markers.
             entry("useServerPrepStmts", "false"),
+            // MySQL's driver would parse a statement anew for each call, and a batch as one long text.
+            entry("cachePrepStmts", "true"),
+            entry("prepStmtCacheSize", "128"),
+            entry("prepStmtCacheSqlLimit", "4096"),
             // The bulk protocol does not count the rows of each statement.
             entry("useBulkStmts", "false"),
             entry("useBulkStmtsForInserts", "false"),
             // MySQL's driver would ask before each write whether the session is read-only.
             entry("readOnlyPropagatesToServer", "false"),
+            // For pipelined transactions. Also, MySQL's driver would switch this on and off for each batch.
+            entry("allowMultiQueries", "true"),
             entry("characterEncoding", "UTF-8"));
 
     /** These tune the application's own statements. */
@@ -86,7 +92,7 @@ record ApplicationLogin(ConnectionSource source, Duration timeout) implements Lo
         properties.putAll(login.properties());
         DROPPED.forEach(properties::remove);
         properties.putAll(REQUIRED);
-        String millis = Long.toString(Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+        String millis = SessionOpener.millis(timeout);
         properties.setProperty("socketTimeout", millis);
         if (!new JdbcUrl(login.url()).parameters().containsKey("connectTimeout")) {
             properties.putIfAbsent("connectTimeout", millis);

@@ -10,8 +10,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.awscore.retry.AwsRetryPolicy;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.retry.RetryPolicyContext;
 
 /** Classifies and words the exceptions of the SDK. */
 public final class AwsFailures {
@@ -23,9 +25,19 @@ public final class AwsFailures {
     /** Whether the same request can succeed later. */
     public static boolean isTransient(Throwable error) {
         if (error instanceof AwsServiceException refusal) {
-            return refusal.statusCode() >= 500 || refusal.isThrottlingException() || refusal.isClockSkewException();
+            return refusal.statusCode() >= 500 || refusal.isRetryableException() || isRetriedBySdk(refusal);
         }
         return error instanceof SdkClientException;
+    }
+
+    /** Throttling, clock skew and some error codes. */
+    @SuppressWarnings("deprecation") // A retry strategy, the successor, cannot be asked about one error.
+    private static boolean isRetriedBySdk(AwsServiceException refusal) {
+        return AwsRetryPolicy.defaultRetryCondition()
+                .shouldRetry(RetryPolicyContext.builder()
+                        .exception(refusal)
+                        .httpStatusCode(refusal.statusCode())
+                        .build());
     }
 
     /** Whether the service has certainly not executed the request. */

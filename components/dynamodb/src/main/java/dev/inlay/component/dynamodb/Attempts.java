@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionInProgressExcep
  */
 final class Attempts {
 
-    /** While the table is throttled, or another transaction has the item. */
+    /** While the table is throttled, or another transaction or region has the item. */
     private static final int WHILE_BUSY = 10;
 
     private static final int AFTER_FAULTS = 3;
@@ -93,6 +93,7 @@ final class Attempts {
         }
         return error instanceof TransactionConflictException
                 || error instanceof TransactionInProgressException
-                || (error instanceof AwsServiceException refusal && refusal.isThrottlingException());
+                || (error instanceof AwsServiceException refusal
+                        && (refusal.isThrottlingException() || refusal.isRetryableException()));
     }
 }

@@ -199,7 +199,12 @@ class DynamoDbTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"400, ProvisionedThroughputExceededException, 10", "500, InternalServerError, 3"})
+    @CsvSource({
+        "400, ProvisionedThroughputExceededException, 10",
+        "400, ReplicatedWriteConflictException, 10",
+        "400, RequestTimeout, 3",
+        "500, InternalServerError, 3"
+    })
     void a_write_ends_after_ten_throttled_or_three_unanswered_attempts(int status, String code, int attempts) {
         StateStore store = store();
         List<String> puts = answerFirst(attempts, "PutItem", (call, moto) -> Reply.error(status, code, "no"));

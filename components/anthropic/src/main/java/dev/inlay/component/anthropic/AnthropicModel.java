@@ -7,11 +7,11 @@ import com.anthropic.core.RequestOptions;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
+import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.internal.service.Exchange;
 import dev.inlay.conversation.internal.service.ModelService;
 import dev.inlay.conversation.internal.service.OptionalParameters;
 import dev.inlay.time.TimeSource;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -21,20 +21,14 @@ import reactor.core.publisher.Mono;
 /** A model behind Anthropic's Messages API. */
 final class AnthropicModel implements LanguageModel {
 
-    private final URI endpoint;
-    private final String key;
-    private final String model;
-    private final int maxTokens;
+    private final MessagesSettings settings;
     private final ModelService service;
     private final OptionalParameters parameters = new OptionalParameters();
     private volatile @Nullable ClientOptions options;
 
-    AnthropicModel(URI endpoint, String key, String model, int maxTokens, TimeSource time) {
-        this.endpoint = endpoint;
-        this.key = key;
-        this.model = model;
-        this.maxTokens = maxTokens;
-        this.service = new ModelService(endpoint, key, time);
+    AnthropicModel(MessagesSettings settings, TimeSource time) {
+        this.settings = settings;
+        this.service = new ModelService(settings.endpoint(), settings.key(), time);
     }
 
     @Override
@@ -52,23 +46,34 @@ final class AnthropicModel implements LanguageModel {
                 .maxRetries(0)
                 .logLevel(LogLevel.OFF)
                 .openTelemetry(false)
-                .baseUrl(endpoint.toString())
-                .putHeader("x-api-key", key)
+                .baseUrl(settings.endpoint().toString())
+                .putHeader("x-api-key", settings.key())
                 .putHeader("anthropic-version", "2023-06-01")
                 .build();
     }
 
     @Override
     public Mono<ConversationResponse> converse(ConversationRequest request) {
-        return parameters.send(
-                MessagesRequest.optionalParameters(request),
-                omitted -> service.call(request, exchange -> send(new MessagesRequest(request, omitted), exchange)));
+        return parameters
+                .send(
+                        MessagesRequest.optionalParameters(request),
+                        omitted -> service.call(
+                                request, exchange -> send(new MessagesRequest(request, omitted), exchange)))
+                .onErrorMap(RejectedPromptException.class, this::withAdviceOnDefault);
+    }
+
+    private RejectedPromptException withAdviceOnDefault(RejectedPromptException rejection) {
+        String message = String.valueOf(rejection.getMessage());
+        return settings.model().equals(MessagesSettings.DEFAULT_MODEL) && message.contains("status 404")
+                ? new RejectedPromptException(message + "; the service may have retired the default model "
+                        + settings.model() + " (cure: set the field model to a current one)")
+                : rejection;
     }
 
     private CompletableFuture<ConversationResponse> send(MessagesRequest request, Exchange exchange) {
         // The SDK would add a version to the path, which the endpoint has already.
-        SdkTransport transport =
-                new SdkTransport((url, headers, body) -> exchange.post(endpoint + "/messages", headers, body));
+        SdkTransport transport = new SdkTransport(
+                (url, headers, body) -> exchange.post(settings.endpoint() + "/messages", headers, body));
         // Without a timeout the SDK refuses a high limit of tokens. The service enforces its own.
         RequestOptions unlimited =
                 RequestOptions.builder().timeout(Duration.ZERO).build();
@@ -78,8 +83,8 @@ final class AnthropicModel implements LanguageModel {
                                 .build())
                 .messages()
                 .withRawResponse()
-                .create(request.params(model, maxTokens), unlimited)
-                .thenApply(response -> MessagesResponses.read(response.body(), model, request.answerTool())
+                .create(request.params(settings), unlimited)
+                .thenApply(response -> MessagesResponses.read(response.body(), settings.model(), request.answerTool())
                         .orElseThrow(() -> service.unreadable("Anthropic's Messages API")));
     }
 

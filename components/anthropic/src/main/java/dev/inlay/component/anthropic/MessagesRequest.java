@@ -2,9 +2,7 @@ package dev.inlay.component.anthropic;
 
 import com.anthropic.core.JsonValue;
 import com.anthropic.models.messages.CacheControlEphemeral;
-import com.anthropic.models.messages.JsonOutputFormat;
 import com.anthropic.models.messages.MessageCreateParams;
-import com.anthropic.models.messages.OutputConfig;
 import com.anthropic.models.messages.Tool;
 import com.anthropic.models.messages.ToolChoiceAny;
 import com.anthropic.models.messages.ToolChoiceAuto;
@@ -13,6 +11,7 @@ import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.internal.service.JsonObjects;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -23,6 +22,7 @@ final class MessagesRequest {
 
     private static final String TEMPERATURE = "temperature";
     private static final String TOOL_CHOICE = "tool_choice";
+    private static final String OUTPUT_CONFIG = "output_config";
 
     /** Anthropic caches for five minutes or for an hour. */
     private static final Duration LONG_RETENTION = Duration.ofMinutes(30);
@@ -69,10 +69,11 @@ final class MessagesRequest {
         return answerTool;
     }
 
-    MessageCreateParams params(String model, int defaultMaxTokens) {
+    MessageCreateParams params(MessagesSettings settings) {
         MessageCreateParams.Builder params = MessageCreateParams.builder()
-                .model(model)
-                .maxTokens(Objects.requireNonNullElse(request.maxTokens(), defaultMaxTokens)
+                .model(settings.model())
+                .additionalBodyProperties(SdkJson.values(settings.extraParameters()))
+                .maxTokens(Objects.requireNonNullElse(request.maxTokens(), settings.maxTokens())
                         .longValue());
         Turns turns = new Turns(request.messages());
         Duration retention = request.promptCacheRetention();
@@ -90,11 +91,12 @@ final class MessagesRequest {
         }
         addTools(params);
         if (schema != null && answerTool == null) {
-            params.outputConfig(OutputConfig.builder()
-                    .format(JsonOutputFormat.of(JsonOutputFormat.Schema.builder()
-                            .additionalProperties(SdkJson.values(JsonObjects.closed(schema)))
-                            .build()))
-                    .build());
+            Map<Object, Object> config = new LinkedHashMap<>();
+            if (settings.extraParameters().get(OUTPUT_CONFIG) instanceof Map<?, ?> given) {
+                config.putAll(given);
+            }
+            config.put("format", Map.of("type", "json_schema", "schema", OutputSchema.of(schema)));
+            params.putAdditionalBodyProperty(OUTPUT_CONFIG, SdkJson.value(config));
         }
         return params.build();
     }

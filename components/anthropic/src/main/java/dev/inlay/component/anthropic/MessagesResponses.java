@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.conversation.ConversationMessage;
 import dev.inlay.conversation.ConversationResponse;
+import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
 import java.io.IOException;
@@ -17,10 +18,15 @@ import org.jspecify.annotations.Nullable;
 final class MessagesResponses {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String FILTERED = "content_filter";
 
     private MessagesResponses() {}
 
-    /** Empty if the body has no answer. */
+    /**
+     * Empty if the body has no answer.
+     *
+     * @throws RejectedPromptException if the limit of tokens has cut off the only call of a tool
+     */
     static Optional<ConversationResponse> read(InputStream body, String model, @Nullable AnswerTool answerTool) {
         JsonNode response;
         try {
@@ -35,7 +41,8 @@ final class MessagesResponses {
         StringBuilder text = new StringBuilder();
         String answer = null;
         List<ToolCall> calls = new ArrayList<>();
-        for (JsonNode block : response.path("content")) {
+        String reason = response.path("stop_reason").asText("");
+        for (JsonNode block : completeBlocks(response.path("content"), finishReason(reason, false))) {
             String type = block.path("type").asText();
             String name = block.path("name").asText();
             JsonNode input = block.path("input");
@@ -52,9 +59,28 @@ final class MessagesResponses {
         return Optional.of(new ConversationResponse(
                 ConversationMessage.assistant(
                         answer != null ? answer : text.toString(), calls.toArray(ToolCall[]::new)),
-                finishReason(response.path("stop_reason").asText(""), !calls.isEmpty()),
+                finishReason(reason, !calls.isEmpty()),
                 model,
                 usage(response.path("usage"))));
+    }
+
+    /** The input of a call that was cut off is valid JSON in which fields are missing. */
+    private static List<JsonNode> completeBlocks(JsonNode content, String finishReason) {
+        List<JsonNode> blocks = new ArrayList<>();
+        content.forEach(blocks::add);
+        boolean isAtLimit = finishReason.equals(ConversationResponse.LENGTH);
+        if ((isAtLimit || finishReason.equals(FILTERED)) && isCall(content.path(content.size() - 1))) {
+            blocks.remove(blocks.size() - 1);
+            if (isAtLimit && blocks.stream().noneMatch(MessagesResponses::isCall)) {
+                throw new RejectedPromptException(
+                        "the limit of tokens has cut off the model's call of a tool, or its structured answer (cure: raise maxTokens)");
+            }
+        }
+        return blocks;
+    }
+
+    private static boolean isCall(JsonNode block) {
+        return block.path("type").asText().equals("tool_use");
     }
 
     private static String finishReason(String reason, boolean hasCalls) {
@@ -62,7 +88,7 @@ final class MessagesResponses {
             case "", "end_turn", "stop_sequence", "tool_use" ->
                 hasCalls ? ConversationResponse.TOOL_CALLS : ConversationResponse.STOP;
             case "max_tokens", "model_context_window_exceeded" -> ConversationResponse.LENGTH;
-            case "refusal" -> "content_filter";
+            case "refusal" -> FILTERED;
             default -> reason;
         };
     }

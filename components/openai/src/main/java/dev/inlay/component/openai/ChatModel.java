@@ -1,27 +1,52 @@
 package dev.inlay.component.openai;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.openai.azure.AzureOpenAIServiceVersion;
 import com.openai.azure.AzureUrlPathMode;
 import com.openai.azure.credential.AzureApiKeyCredential;
+import com.openai.client.OpenAIClientAsync;
 import com.openai.client.OpenAIClientAsyncImpl;
 import com.openai.core.ClientOptions;
 import com.openai.core.LogLevel;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
+import dev.inlay.conversation.RejectedPromptException;
+import dev.inlay.conversation.internal.service.Exchange;
 import dev.inlay.conversation.internal.service.ModelService;
 import dev.inlay.conversation.internal.service.OptionalParameters;
 import dev.inlay.time.TimeSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** A model behind OpenAI's Chat Completions API. */
+/** A model behind OpenAI's Chat Completions API, or behind its Responses API if the service refers to that. */
 final class ChatModel implements LanguageModel {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** What a rejection contains that refers to the Responses API. It is remembered like a parameter that the model refuses. */
+    private static final String NEEDS_RESPONSES = "v1/responses";
+
+    /** How the services reject a model that they do not have. */
+    private static final Pattern UNKNOWN_MODEL =
+            Pattern.compile("(?i)status 4(04|10)|model[ _]not[ _]|invalid[ _]model|supported API model");
 
     private final ChatSettings settings;
     private final ModelService service;
-    private final OptionalParameters parameters = new OptionalParameters();
+    private final OptionalParameters withoutTools = new OptionalParameters();
+
+    /** Apart, because most models need the Responses API only for tools. */
+    private final OptionalParameters withTools = new OptionalParameters();
+
     private volatile @Nullable ClientOptions options;
 
     ChatModel(ChatSettings settings, TimeSource time) {
@@ -60,19 +85,57 @@ final class ChatModel implements LanguageModel {
 
     @Override
     public Mono<ConversationResponse> converse(ConversationRequest request) {
-        ChatRequest chat = new ChatRequest(settings, request);
-        return parameters.send(
-                chat.optionalParameters(),
-                omitted -> service.call(request, exchange -> new OpenAIClientAsyncImpl(
-                                Objects.requireNonNull(options, "the component has been initialised").toBuilder()
-                                        .httpClient(new SdkTransport(exchange))
-                                        .build())
-                        .chat()
-                        .completions()
-                        .withRawResponse()
-                        .create(chat.without(omitted))
-                        .thenApply(response -> ChatResponses.read(response.body(), settings.model())
-                                .orElseThrow(() -> service.unreadable("OpenAI's Chat Completions API")))));
+        Set<String> optional = new HashSet<>(new GenerationOptions(settings, request).optionalParameters());
+        if (settings.provider().isOpenAi()) {
+            optional.add(NEEDS_RESPONSES);
+        }
+        return (request.tools().isEmpty() ? withoutTools : withTools)
+                .send(optional, omitted -> service.call(request, exchange -> send(request, omitted, exchange)))
+                .onErrorMap(RejectedPromptException.class, this::withAdviceOnDefault);
+    }
+
+    private CompletableFuture<ConversationResponse> send(
+            ConversationRequest request, Set<String> omitted, Exchange exchange) {
+        OpenAIClientAsync client = new OpenAIClientAsyncImpl(
+                Objects.requireNonNull(options, "the component has been initialised").toBuilder()
+                        .httpClient(new SdkTransport(exchange))
+                        .build());
+        if (omitted.contains(NEEDS_RESPONSES)) {
+            return client.responses()
+                    .withRawResponse()
+                    .create(new ResponsesRequest(settings, request).without(omitted))
+                    .thenApply(response -> answer(ResponsesOutput.read(tree(response.body())), "Responses"));
+        }
+        return client.chat()
+                .completions()
+                .withRawResponse()
+                .create(new ChatRequest(settings, request).without(omitted))
+                .thenApply(response -> answer(ChatResponses.read(tree(response.body())), "Chat Completions"));
+    }
+
+    private static JsonNode tree(InputStream body) {
+        try {
+            return JSON.readTree(body);
+        } catch (IOException e) {
+            // Its message quotes the body.
+            return JSON.missingNode();
+        }
+    }
+
+    private ConversationResponse answer(Optional<Generation> generation, String api) {
+        return generation
+                .orElseThrow(() -> service.unreadable("OpenAI's " + api + " API"))
+                .response(settings.model());
+    }
+
+    private RejectedPromptException withAdviceOnDefault(RejectedPromptException rejection) {
+        String message = String.valueOf(rejection.getMessage());
+        return settings.model().equals(settings.provider().defaultModel)
+                        && settings.provider() != Provider.OLLAMA
+                        && UNKNOWN_MODEL.matcher(message).find()
+                ? new RejectedPromptException(message + "; the service may have retired the default model "
+                        + settings.model() + " (cure: set the field model to a current one)")
+                : rejection;
     }
 
     @Override

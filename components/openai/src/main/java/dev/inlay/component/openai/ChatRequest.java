@@ -22,9 +22,6 @@ import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.ToolCall;
 import dev.inlay.conversation.internal.service.JsonObjects;
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,21 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** Translates a request into the part of the API that its service knows. */
+/** Translates a request into the part of the Chat Completions API that its service knows. */
 final class ChatRequest {
 
-    private static final String TEMPERATURE = "temperature";
-    private static final String RETENTION = "prompt_cache_retention";
+    static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
 
-    /** OpenAI's reasoning models, which refuse a temperature. */
-    private static final Pattern REASONING_MODEL = Pattern.compile("o\\d(-.*)?|gpt-5.*");
-
-    /** The longest time for which OpenAI caches a prompt without being asked. */
-    private static final Duration USUAL_RETENTION = Duration.ofHours(1);
-
-    private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
     private static final Pattern MISTRAL_CALL_ID = Pattern.compile("\\p{Alnum}{9}");
 
     private final ChatSettings settings;
@@ -57,46 +45,25 @@ final class ChatRequest {
         this.request = request;
     }
 
-    Set<String> optionalParameters() {
-        Set<String> optional = new HashSet<>();
-        // Dapr's SDKs send 0 if the program has set no temperature.
-        if (Objects.equals(temperature(), 0.0)) {
-            optional.add(TEMPERATURE);
-        }
-        if (extendsRetention()) {
-            optional.add(RETENTION);
-        }
-        return optional;
-    }
-
-    private @Nullable Double temperature() {
-        return REASONING_MODEL.matcher(settings.model()).matches() ? null : request.temperature();
-    }
-
-    private boolean extendsRetention() {
-        Duration retention = request.promptCacheRetention();
-        return settings.provider().isOpenAi() && retention != null && retention.compareTo(USUAL_RETENTION) > 0;
-    }
-
     @SuppressWarnings("deprecation") // Most other services know only max_tokens.
     ChatCompletionCreateParams without(Set<String> omitted) {
-        ChatCompletionCreateParams.Builder chat =
-                ChatCompletionCreateParams.builder().model(settings.model());
+        ChatCompletionCreateParams.Builder chat = ChatCompletionCreateParams.builder()
+                .model(settings.model())
+                .additionalBodyProperties(SdkJson.values(settings.extraParameters()));
         addSchema(chat);
         addMessages(chat);
         addTools(chat);
-        Double temperature = temperature();
-        if (temperature != null && !omitted.contains(TEMPERATURE)) {
-            chat.temperature(temperature);
-        }
-        Integer maxTokens = request.maxTokens() != null ? request.maxTokens() : settings.maxTokens();
+        GenerationOptions options = new GenerationOptions(settings, request);
+        Optional.ofNullable(options.temperature(omitted)).ifPresent(chat::temperature);
+        Integer maxTokens = options.maxTokens();
         if (maxTokens != null && settings.knowsMaxCompletionTokens()) {
             chat.maxCompletionTokens(maxTokens.longValue());
         } else if (maxTokens != null) {
             chat.maxTokens(maxTokens.longValue());
         }
-        if (extendsRetention() && !omitted.contains(RETENTION)) {
-            chat.putAdditionalBodyProperty(RETENTION, JsonValue.from("24h"));
+        String retention = options.retention(omitted);
+        if (retention != null) {
+            chat.putAdditionalBodyProperty(GenerationOptions.RETENTION, JsonValue.from(retention));
         }
         return chat.build();
     }
@@ -177,7 +144,7 @@ final class ChatRequest {
                             .name(tool.name())
                             .description(tool.description())
                             .parameters(FunctionParameters.builder()
-                                    .additionalProperties(values(JsonObjects.parameters(tool)))
+                                    .additionalProperties(SdkJson.values(JsonObjects.parameters(tool)))
                                     .build())
                             .build())
                     .build());
@@ -224,28 +191,15 @@ final class ChatRequest {
                     .addSystemMessage("Answer in JSON that matches this JSON Schema: " + text);
             return;
         }
-        Map<String, Object> schema = JsonObjects.parse(text, "the response schema");
-        // Not the default, because the strict mode refuses optional properties.
-        boolean isStrict = Objects.equals(schema.remove("strict"), true);
-        // Dapr Agents puts the name into the schema, where it is no keyword.
-        String name = schema.remove("name") instanceof String given
-                        && NAME.matcher(given).matches()
-                ? given
-                : "response";
+        ResponseSchema schema = ResponseSchema.of(text);
         chat.responseFormat(ResponseFormatJsonSchema.builder()
                 .jsonSchema(JsonSchema.builder()
-                        .name(name)
-                        .strict(isStrict)
+                        .name(schema.name())
+                        .strict(schema.isStrict())
                         .schema(JsonSchema.Schema.builder()
-                                .additionalProperties(values(isStrict ? JsonObjects.closed(schema) : schema))
+                                .additionalProperties(SdkJson.values(schema.keywords()))
                                 .build())
                         .build())
                 .build());
-    }
-
-    private static Map<String, JsonValue> values(Map<String, Object> object) {
-        Map<String, JsonValue> values = new LinkedHashMap<>();
-        object.forEach((name, value) -> values.put(name, JsonValue.from(value)));
-        return values;
     }
 }

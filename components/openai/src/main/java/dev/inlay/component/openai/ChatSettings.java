@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.conversation.RejectedPromptException;
+import dev.inlay.conversation.internal.service.JsonObjects;
 import dev.inlay.conversation.internal.service.ModelSettings;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -19,7 +23,20 @@ record ChatSettings(
         String model,
         @Nullable String apiVersion,
         @Nullable String organization,
-        @Nullable Integer maxTokens) {
+        @Nullable Integer maxTokens,
+        Map<String, Object> extraParameters) {
+
+    /** The parameters that come from a request or from another field. */
+    private static final List<String> OWN_PARAMETERS = List.of(
+            "model",
+            "messages",
+            "tools",
+            "tool_choice",
+            "response_format",
+            "temperature",
+            "max_tokens",
+            "max_completion_tokens",
+            "stream");
 
     /** Ollama needs no key, but the SDK does. */
     private static final String NO_KEY = "ollama";
@@ -35,7 +52,23 @@ record ChatSettings(
                 model,
                 provider == Provider.AZURE ? ModelSettings.field(metadata, "apiVersion") : null,
                 provider == Provider.OPENAI ? ModelSettings.variable("OPENAI_ORGANIZATION") : null,
-                maxTokens(provider, metadata));
+                maxTokens(provider, metadata),
+                extraParameters(metadata));
+    }
+
+    private static Map<String, Object> extraParameters(ComponentMetadata metadata) {
+        String text = Objects.requireNonNullElse(ModelSettings.field(metadata, "extraParameters"), "{}");
+        try {
+            Map<String, Object> parameters = JsonObjects.parse(text, "extraParameters");
+            if (OWN_PARAMETERS.stream().noneMatch(parameters::containsKey)) {
+                return parameters;
+            }
+        } catch (RejectedPromptException e) {
+            throw new InvalidComponentException(
+                    "extraParameters is not a JSON object (expected: such as {\"reasoning_effort\": \"low\"})");
+        }
+        throw new InvalidComponentException("extraParameters has a parameter that Inlay sets (expected: none of "
+                + String.join(", ", OWN_PARAMETERS) + ")");
     }
 
     /** Only DeepSeek refuses an invalid limit. Releases accepted any text for the other types, so their manifests must still start. */

@@ -20,7 +20,8 @@ public final class DeepSeekModelFactory implements ComponentFactory {
                 MetadataField.string("key").asRequired().asSensitive(),
                 MetadataField.string("model").withDefault(Provider.DEEPSEEK.defaultModel),
                 MetadataField.string("endpoint").withDefault(Provider.DEEPSEEK.defaultEndpoint),
-                MetadataField.number("maxTokens"));
+                MetadataField.number("maxTokens"),
+                MetadataField.string("extraParameters"));
     }
 
     @Override

@@ -20,7 +20,8 @@ public final class HuggingFaceModelFactory implements ComponentFactory {
                 MetadataField.string("key").asRequired().asSensitive(),
                 MetadataField.string("model").withDefault(Provider.HUGGINGFACE.defaultModel),
                 MetadataField.string("endpoint"),
-                MetadataField.string("maxTokens"));
+                MetadataField.string("maxTokens"),
+                MetadataField.string("extraParameters"));
     }
 
     @Override

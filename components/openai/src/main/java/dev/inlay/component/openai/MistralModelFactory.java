@@ -20,7 +20,8 @@ public final class MistralModelFactory implements ComponentFactory {
                 MetadataField.string("key").asRequired().asSensitive(),
                 MetadataField.string("model").withDefault(Provider.MISTRAL.defaultModel),
                 MetadataField.string("endpoint").withDefault(Provider.MISTRAL.defaultEndpoint),
-                MetadataField.string("maxTokens"));
+                MetadataField.string("maxTokens"),
+                MetadataField.string("extraParameters"));
     }
 
     @Override

@@ -20,7 +20,8 @@ public final class OllamaModelFactory implements ComponentFactory {
                 MetadataField.string("key").asSensitive(),
                 MetadataField.string("model").withDefault(Provider.OLLAMA.defaultModel),
                 MetadataField.string("endpoint").withDefault(Provider.OLLAMA.defaultEndpoint),
-                MetadataField.string("maxTokens"));
+                MetadataField.string("maxTokens"),
+                MetadataField.string("extraParameters"));
     }
 
     @Override

@@ -22,7 +22,8 @@ public final class OpenAiModelFactory implements ComponentFactory {
                 MetadataField.string("endpoint"),
                 MetadataField.string("apiType"),
                 MetadataField.string("apiVersion"),
-                MetadataField.string("maxTokens"));
+                MetadataField.string("maxTokens"),
+                MetadataField.string("extraParameters"));
     }
 
     @Override

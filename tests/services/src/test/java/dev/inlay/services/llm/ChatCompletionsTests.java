@@ -158,7 +158,7 @@ class ChatCompletionsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gpt-5-nano", "o3", "o4-mini"})
+    @ValueSource(strings = {"gpt-5-nano", "gpt-6-luna", "o3", "o4-mini"})
     void a_reasoning_model_gets_no_temperature(String model) {
         assertThat(sent(service.model("openai", "model", model), HI.withTemperature(0.7))
                         .has("temperature"))
@@ -253,5 +253,19 @@ class ChatCompletionsTests {
     void deepseek_does_not_think_when_it_has_tools() {
         assertThat(sent(service.model("deepseek"), EVERYTHING).get("thinking"))
                 .isEqualTo(json("{\"type\": \"disabled\"}"));
+    }
+
+    @Test
+    void extra_parameters_are_sent_and_a_model_that_does_not_reason_gets_its_temperature() {
+        LanguageModel model = service.model(
+                "openai",
+                "model",
+                "gpt-6-luna",
+                "extraParameters",
+                "{\"reasoning_effort\": \"none\", \"stop\": [\"x\"]}");
+
+        assertThat(sent(model, HI.withTemperature(0.5))).isEqualTo(json("""
+                {"model": "gpt-6-luna", "reasoning_effort": "none", "stop": ["x"], "temperature": 0.5,
+                 "messages": [{"role": "user", "content": "Hi"}]}"""));
     }
 }

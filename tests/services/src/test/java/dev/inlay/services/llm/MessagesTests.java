@@ -62,7 +62,7 @@ class MessagesTests {
 
     @Test
     void instructions_stand_apart_results_share_a_turn_and_both_ends_are_cached() {
-        ToolCall first = new ToolCall("a", "time", "{\"zone\": 1}");
+        ToolCall first = new ToolCall("a", "time", "{\"zone\": {\"name\": null}}");
         ToolCall second = new ToolCall("b", "time", "");
 
         assertThat(sent(ConversationRequest.of(
@@ -82,7 +82,7 @@ class MessagesTests {
                  "messages": [
                    {"role": "user", "content": [{"type": "text", "text": "grüß"}]},
                    {"role": "assistant", "content": [
-                     {"type": "tool_use", "id": "a", "name": "time", "input": {"zone": 1}},
+                     {"type": "tool_use", "id": "a", "name": "time", "input": {"zone": {"name": null}}},
                      {"type": "tool_use", "id": "b", "name": "time", "input": {}}]},
                    {"role": "user", "content": [
                      {"type": "tool_result", "tool_use_id": "a", "content": "noon"},
@@ -185,5 +185,27 @@ class MessagesTests {
 
         assertThat(service.last().body().get("messages").findValuesAsText("role"))
                 .containsExactly("user", "assistant", "user");
+    }
+
+    @Test
+    void an_output_format_describes_the_keywords_that_it_would_refuse_and_keeps_extra_parameters() {
+        service.respond(400, "tool_choice: type tool is not supported");
+
+        result(service.model("anthropic", "extraParameters", "{\"output_config\": {\"effort\": \"low\"}, \"top_k\": 3}")
+                .converse(HI.withResponseSchema("""
+                {"$schema": "any", "type": "object", "properties": {
+                  "minimum": {"type": "integer", "description": "Stars", "minimum": 1, "maximum": 5},
+                  "tags": {"type": "array", "minItems": 2, "items": {"oneOf": [
+                    {"type": "string", "format": "uuid", "pattern": "^a"},
+                    {"type": "string", "format": "binary", "pattern": "(?!a)"}]}}}}""")));
+
+        assertThat(service.last().body().get("top_k").asInt()).isEqualTo(3);
+        assertThat(service.last().body().get("output_config")).isEqualTo(json("""
+                {"effort": "low", "format": {"type": "json_schema", "schema":
+                  {"type": "object", "additionalProperties": false, "properties": {
+                    "minimum": {"type": "integer", "description": "Stars\\nAlso: {\\"minimum\\":1,\\"maximum\\":5}"},
+                    "tags": {"type": "array", "description": "Also: {\\"minItems\\":2}", "items": {"anyOf": [
+                      {"type": "string", "format": "uuid", "pattern": "^a"},
+                      {"type": "string", "description": "Also: {\\"format\\":\\"binary\\",\\"pattern\\":\\"(?!a)\\"}"}]}}}}}}"""));
     }
 }

@@ -3,6 +3,7 @@ package dev.inlay.services.llm;
 import static dev.inlay.conversation.ConversationMessage.user;
 import static dev.inlay.services.llm.ScriptedService.KEY;
 import static dev.inlay.testkit.component.Calls.await;
+import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -57,6 +58,10 @@ class ModelSettingsTests {
         "ollama, endpoint, 127.0.0.1:1, expected: http://",
         "mistral, endpoint, http://me:secret@127.0.0.1, without a user",
         "deepseek, maxTokens, -1, expected: 1 or more",
+        "openai, extraParameters, {secret, not a JSON object",
+        "mistral, extraParameters, {\"stream\": true}, that Inlay sets",
+        "anthropic, extraParameters, [], not a JSON object",
+        "anthropic, extraParameters, {\"system\": \"secret\"}, that Inlay sets",
         "anthropic, apiType, foundry, needs the field endpoint",
         "anthropic, apiType, bedrock, expected: anthropic or foundry"
     })
@@ -64,6 +69,21 @@ class ModelSettingsTests {
         assertThatThrownBy(() -> create(type, Map.of(field, value)))
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"openai, 404, model_not_found", "deepseek, 400, Model Not Exist", "anthropic, 404, not_found_error"})
+    void the_rejection_of_a_retired_default_model_names_the_field(String type, int status, String reason) {
+        try (ScriptedService service = new ScriptedService()) {
+            ConversationRequest request = ConversationRequest.of(user("Hi"));
+            service.respond(status, reason).respond(status, reason).respond(400, "too long for this model");
+
+            assertThat(failureOf(service.model(type).converse(request)))
+                    .hasMessageContainingAll(reason, "retired the default model", "set the field model");
+            assertThat(failureOf(service.model(type, "model", "mine").converse(request)))
+                    .hasMessageNotContaining("retired");
+            assertThat(failureOf(service.model(type).converse(request))).hasMessageNotContaining("retired");
+        }
     }
 
     @Test

@@ -1,0 +1,72 @@
+package dev.inlay.component.openai;
+
+import dev.inlay.conversation.ConversationMessage;
+import dev.inlay.conversation.ConversationResponse;
+import dev.inlay.conversation.RejectedPromptException;
+import dev.inlay.conversation.TokenUsage;
+import dev.inlay.conversation.ToolCall;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a model has produced, in either API.
+ *
+ * @param refusal empty unless the model has declined
+ * @param reason why the model has stopped, as Chat Completions say it
+ */
+record Generation(
+        String text,
+        String refusal,
+        List<ToolCall> calls,
+        String reason,
+        @Nullable TokenUsage usage) {
+
+    private static final String FILTERED = "content_filter";
+
+    /** Services report these with the status 200 and a fragment of the answer. */
+    private static final Set<String> FAILURES = Set.of("error", "insufficient_system_resource", "abort", "aborted");
+
+    /**
+     * @throws IllegalStateException if the service has broken off, so that another attempt may succeed
+     * @throws RejectedPromptException if the only call of a tool is incomplete
+     */
+    ConversationResponse response(String model) {
+        if (FAILURES.contains(reason)) {
+            throw new IllegalStateException("the service has broken off the answer, with the reason " + reason);
+        }
+        String finishReason = finishReason();
+        return new ConversationResponse(
+                ConversationMessage.assistant(
+                        text + refusal, completeCalls(finishReason).toArray(ToolCall[]::new)),
+                finishReason,
+                model,
+                usage);
+    }
+
+    private String finishReason() {
+        if (!refusal.isEmpty()) {
+            return FILTERED;
+        }
+        return switch (reason) {
+            // OpenAI itself says stop after a call that the tool choice has forced.
+            case "", "stop", "eos", "eos_token", "stop_sequence" ->
+                calls.isEmpty() ? ConversationResponse.STOP : ConversationResponse.TOOL_CALLS;
+            case "model_length" -> ConversationResponse.LENGTH;
+            default -> reason;
+        };
+    }
+
+    /** Some servers close the JSON of a call that was cut off, so valid arguments prove nothing. */
+    private List<ToolCall> completeCalls(String finishReason) {
+        boolean isAtLimit = finishReason.equals(ConversationResponse.LENGTH);
+        if (calls.isEmpty() || !(isAtLimit || finishReason.equals(FILTERED))) {
+            return calls;
+        }
+        if (calls.size() == 1 && isAtLimit) {
+            throw new RejectedPromptException(
+                    "the limit of tokens has cut off the model's call of a tool (cure: raise maxTokens)");
+        }
+        return calls.subList(0, calls.size() - 1);
+    }
+}

@@ -96,7 +96,7 @@ final class MessagesRequest {
                 config.putAll(given);
             }
             config.put("format", Map.of("type", "json_schema", "schema", OutputSchema.of(schema)));
-            params.putAdditionalBodyProperty(OUTPUT_CONFIG, SdkJson.value(config));
+            params.putAdditionalBodyProperty(OUTPUT_CONFIG, JsonValue.from(config));
         }
         return params.build();
     }

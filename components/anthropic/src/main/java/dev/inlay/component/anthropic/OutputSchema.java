@@ -35,8 +35,15 @@ final class OutputSchema {
         schema.forEach((name, value) -> {
             String keyword = name.toString();
             switch (keyword) {
-                case "items", "anyOf", "allOf" -> kept.put(keyword, adaptedPart(value));
-                case "oneOf" -> kept.put("anyOf", adaptedPart(value));
+                case "items", "allOf" -> kept.put(keyword, adaptedPart(value));
+                case "anyOf", "oneOf" -> {
+                    // A union must stand alone.
+                    if (schema.containsKey("type") || schema.containsKey("properties") || kept.containsKey("anyOf")) {
+                        described.put(keyword, value);
+                    } else {
+                        kept.put("anyOf", adaptedPart(value));
+                    }
+                }
                 case "properties", "$defs", "definitions" -> kept.put(keyword, adaptedByName(value));
                 case "$schema", "$id", "$comment" -> {}
                 default -> (isEnforced(keyword, value) ? kept : described).put(keyword, value);

@@ -12,14 +12,17 @@ final class SdkJson {
 
     private SdkJson() {}
 
+    /** Drops nested properties that are null. Generated schemas have such keywords, which services refuse. */
     static Map<String, JsonValue> values(Map<String, Object> object) {
         Map<String, JsonValue> values = new LinkedHashMap<>();
-        object.forEach((name, value) -> values.put(name, value(value)));
+        object.forEach((name, value) -> values.put(name, JsonValue.from(value)));
         return values;
     }
 
-    /** The SDK's own conversion drops the properties that are null. */
-    static JsonValue value(Object value) {
-        return JsonValue.fromJsonNode(JSON.valueToTree(value));
+    /** Keeps them, for the arguments of a call. */
+    static Map<String, JsonValue> withNulls(Map<String, Object> object) {
+        Map<String, JsonValue> values = new LinkedHashMap<>();
+        object.forEach((name, value) -> values.put(name, JsonValue.fromJsonNode(JSON.valueToTree(value))));
+        return values;
     }
 }

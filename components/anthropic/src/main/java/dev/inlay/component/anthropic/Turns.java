@@ -73,7 +73,7 @@ final class Turns {
                             .id(callId(call.id()))
                             .name(call.name())
                             .input(ToolUseBlockParam.Input.builder()
-                                    .additionalProperties(SdkJson.values(input))
+                                    .additionalProperties(SdkJson.withNulls(input))
                                     .build())
                             .build()));
         }

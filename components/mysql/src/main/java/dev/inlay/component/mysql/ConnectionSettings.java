@@ -111,8 +111,9 @@ record ConnectionSettings(
     /** The connections accept several statements in one text. */
     private static String assignment(Map.Entry<String, String> variable) {
         String assignment = variable.getKey() + " = " + variable.getValue();
-        if (assignment.contains(";") && !assignment.matches("[\\w@.]+ = '[^'\\\\]*';?|[^;]*;")) {
-            throw invalid(variable.getKey(), "one value, with a semicolon only in single quotes");
+        String unquoted = assignment.replaceAll("'[^'\\\\]*'|\"[^\"\\\\]*\"|;\\s*$", "");
+        if (unquoted.contains(";")) {
+            throw invalid(variable.getKey(), "one value, with a semicolon only in quotes");
         }
         return assignment;
     }

@@ -20,13 +20,16 @@ final class ResponsesOutput {
             return Optional.empty();
         }
         StringBuilder text = new StringBuilder();
+        StringBuilder commentary = new StringBuilder();
         StringBuilder refusal = new StringBuilder();
         List<ToolCall> calls = new ArrayList<>();
         for (JsonNode item : response.path("output")) {
             String type = item.path("type").asText();
             if (type.equals("message")) {
+                // A model may announce its answer, or give it twice.
+                StringBuilder phase = item.path("phase").asText().equals("commentary") ? commentary : text;
                 for (JsonNode part : item.path("content")) {
-                    text.append(part.path("text").asText(""));
+                    phase.append(part.path("text").asText(""));
                     refusal.append(part.path("refusal").asText(""));
                 }
             } else if (type.equals("function_call")) {
@@ -38,7 +41,11 @@ final class ResponsesOutput {
             }
         }
         return Optional.of(new Generation(
-                text.toString(), refusal.toString(), calls, reason(response), usage(response.path("usage"))));
+                (text.isEmpty() ? commentary : text).toString(),
+                refusal.toString(),
+                calls,
+                reason(response),
+                usage(response.path("usage"))));
     }
 
     private static String reason(JsonNode response) {

@@ -1,6 +1,5 @@
 package dev.inlay.component.openai;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.openai.core.JsonValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,18 +7,12 @@ import java.util.Map;
 /** Converts JSON for the builders of the SDK. */
 final class SdkJson {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private SdkJson() {}
 
+    /** Drops nested properties that are null. Generated schemas have such keywords, which services refuse. */
     static Map<String, JsonValue> values(Map<String, Object> object) {
         Map<String, JsonValue> values = new LinkedHashMap<>();
-        object.forEach((name, value) -> values.put(name, value(value)));
+        object.forEach((name, value) -> values.put(name, JsonValue.from(value)));
         return values;
-    }
-
-    /** The SDK's own conversion drops the properties that are null. */
-    private static JsonValue value(Object value) {
-        return JsonValue.fromJsonNode(JSON.valueToTree(value));
     }
 }

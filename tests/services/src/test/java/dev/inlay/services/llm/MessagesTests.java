@@ -195,6 +195,7 @@ class MessagesTests {
                 .converse(HI.withResponseSchema("""
                 {"$schema": "any", "type": "object", "properties": {
                   "minimum": {"type": "integer", "description": "Stars", "minimum": 1, "maximum": 5},
+                  "size": {"type": "integer", "oneOf": [{"const": 1}]},
                   "tags": {"type": "array", "minItems": 2, "items": {"oneOf": [
                     {"type": "string", "format": "uuid", "pattern": "^a"},
                     {"type": "string", "format": "binary", "pattern": "(?!a)"}]}}}}""")));
@@ -204,6 +205,7 @@ class MessagesTests {
                 {"effort": "low", "format": {"type": "json_schema", "schema":
                   {"type": "object", "additionalProperties": false, "properties": {
                     "minimum": {"type": "integer", "description": "Stars\\nAlso: {\\"minimum\\":1,\\"maximum\\":5}"},
+                    "size": {"type": "integer", "description": "Also: {\\"oneOf\\":[{\\"const\\":1}]}"},
                     "tags": {"type": "array", "description": "Also: {\\"minItems\\":2}", "items": {"anyOf": [
                       {"type": "string", "format": "uuid", "pattern": "^a"},
                       {"type": "string", "description": "Also: {\\"format\\":\\"binary\\",\\"pattern\\":\\"(?!a)\\"}"}]}}}}}}"""));

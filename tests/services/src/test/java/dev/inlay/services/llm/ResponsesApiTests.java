@@ -60,7 +60,7 @@ class ResponsesApiTests {
                 ConversationRequest.of(system("Be brief"), user("grüß"), assistant("", call), toolResult(call, "noon"))
                         .withTools(TIME)
                         .withToolChoice("time")
-                        .withResponseSchema("{\"type\": \"object\", \"default\": null}")
+                        .withResponseSchema("{\"type\": \"object\"}")
                         .withTemperature(0.7)
                         .withMaxTokens(99)
                         .withPromptCacheRetention(Duration.ofHours(24))));
@@ -77,7 +77,7 @@ class ResponsesApiTests {
                    "parameters": {"type": "object", "properties": {}}}],
                  "tool_choice": {"type": "function", "name": "time"},
                  "text": {"verbosity": "high", "format":
-                   {"type": "json_schema", "name": "response", "strict": false, "schema": {"type": "object", "default": null}}}}"""));
+                   {"type": "json_schema", "name": "response", "strict": false, "schema": {"type": "object"}}}}"""));
     }
 
     @Test
@@ -97,6 +97,7 @@ class ResponsesApiTests {
         service.respond(400, REFERRAL).respond(200, """
                 {"status": "completed", "output": [
                    {"type": "reasoning", "content": [{"type": "reasoning_text", "text": "Hm"}]},
+                   {"type": "message", "phase": "commentary", "content": [{"type": "output_text", "text": "Well"}]},
                    {"type": "message", "content": [{"type": "output_text", "text": "Wait"}]},
                    {"type": "function_call", "id": "fc_1", "call_id": "a", "name": "time", "arguments": "{}"}],
                  "usage": {"input_tokens": 9, "output_tokens": 7, "input_tokens_details": {"cached_tokens": 5},

@@ -38,6 +38,10 @@ public final class MySql implements DatabaseServer {
                     "--character-set-server=utf8mb4",
                     "--default-time-zone=SYSTEM",
                     "--max-allowed-packet=16M",
+                    // InnoDB bypasses the cache of the file system, which PostgreSQL uses.
+                    "--innodb-buffer-pool-size=1G",
+                    // As much as PostgreSQL writes between two checkpoints.
+                    vendor == Vendor.MYSQL ? "--innodb-redo-log-capacity=1G" : "--innodb-log-file-size=1G",
                     "--max-connections=300");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

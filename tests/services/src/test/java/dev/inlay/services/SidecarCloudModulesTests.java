@@ -84,6 +84,7 @@ class SidecarCloudModulesTests {
                 .resource(manifest("openai", "conversation.openai", model))
                 .resource(manifest(
                         "azure", "conversation.openai", model, "apiType", "azure", "apiVersion", "2025-01-01-preview"))
+                .resource(manifest("reasoning", "conversation.openai", model))
                 .resource(manifest("deepseek", "conversation.deepseek", model))
                 .resource(manifest("anthropic", "conversation.anthropic", model))
                 .start(folder);
@@ -214,5 +215,18 @@ class SidecarCloudModulesTests {
             assertThat(response).contains("\"content\":\"Hello\"");
             assertThat(models.last().text()).contains("noon", "clock");
         }
+    }
+
+    @Test
+    void the_reduced_module_of_openai_reaches_the_responses_api() {
+        models.respond(400, "use /v1/responses").respond(200, """
+                {"output": [{"type": "message", "content": [{"text": "Hello"}]}]}""");
+
+        String response = call("POST", "/v1.0-alpha2/conversation/reasoning/converse", """
+                {"inputs": [{"messages": [{"ofUser": {"content": [{"text": "What time is it?"}]}}]}],
+                 "tools": [{"function": {"name": "clock"}}], "responseFormat": {"type": "object"}}""");
+
+        assertThat(response).contains("\"content\":\"Hello\"");
+        assertThat(models.last().uri()).endsWith("/responses");
     }
 }

@@ -17,6 +17,7 @@ import dev.inlay.conversation.internal.service.Exchange;
 import dev.inlay.conversation.internal.service.ModelService;
 import dev.inlay.conversation.internal.service.OptionalParameters;
 import dev.inlay.time.TimeSource;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashSet;
@@ -96,16 +97,15 @@ final class ChatModel implements LanguageModel {
 
     private CompletableFuture<ConversationResponse> send(
             ConversationRequest request, Set<String> omitted, Exchange exchange) {
+        if (omitted.contains(NEEDS_RESPONSES)) {
+            ResponsesRequest responses = new ResponsesRequest(settings, request);
+            return exchange.post(responses.url(), responses.headers(), responses.without(omitted))
+                    .thenApply(body -> answer(ResponsesOutput.read(tree(new ByteArrayInputStream(body))), "Responses"));
+        }
         OpenAIClientAsync client = new OpenAIClientAsyncImpl(
                 Objects.requireNonNull(options, "the component has been initialised").toBuilder()
                         .httpClient(new SdkTransport(exchange))
                         .build());
-        if (omitted.contains(NEEDS_RESPONSES)) {
-            return client.responses()
-                    .withRawResponse()
-                    .create(new ResponsesRequest(settings, request).without(omitted))
-                    .thenApply(response -> answer(ResponsesOutput.read(tree(response.body())), "Responses"));
-        }
         return client.chat()
                 .completions()
                 .withRawResponse()

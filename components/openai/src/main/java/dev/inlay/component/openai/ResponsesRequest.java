@@ -1,13 +1,16 @@
 package dev.inlay.component.openai;
 
-import com.openai.models.responses.ResponseCreateParams;
+import com.openai.core.ObjectMappers;
 import dev.inlay.conversation.ConversationMessage;
 import dev.inlay.conversation.ConversationMessage.Role;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.ToolCall;
 import dev.inlay.conversation.internal.service.JsonObjects;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -15,14 +18,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Translates a request into OpenAI's Responses API, where reasoning models can call tools. */
+/**
+ * Translates a request into OpenAI's Responses API, where reasoning models can call tools. Without the SDK's classes for that API, which the
+ * sidecar leaves out because of their size.
+ */
 record ResponsesRequest(ChatSettings settings, ConversationRequest request) {
 
-    ResponseCreateParams without(Set<String> omitted) {
+    /** Azure has one path for all deployments. */
+    String url() {
+        String version = settings.apiVersion();
+        return settings.endpoint()
+                + (version == null
+                        ? "/responses"
+                        : "/openai/responses?api-version=" + URLEncoder.encode(version, StandardCharsets.UTF_8));
+    }
+
+    Map<String, List<String>> headers() {
+        if (settings.apiVersion() != null) {
+            return Map.of("api-key", List.of(settings.key()));
+        }
+        Map<String, List<String>> headers = new LinkedHashMap<>();
+        headers.put("Authorization", List.of("Bearer " + settings.key()));
+        Optional.ofNullable(settings.organization())
+                .ifPresent(name -> headers.put("OpenAI-Organization", List.of(name)));
+        return headers;
+    }
+
+    byte[] without(Set<String> omitted) {
         Map<String, Object> body = new LinkedHashMap<>(settings.extraParameters());
         // Unlike Chat Completions, this API would keep each conversation at OpenAI.
         body.putIfAbsent("store", false);
-        // Given the model as such, the SDK would put it into Azure's path, where this API has none.
         body.put("model", settings.model());
         Optional.ofNullable(body.remove("reasoning_effort"))
                 .ifPresent(effort -> nest(body, "reasoning", "effort", effort));
@@ -36,9 +61,10 @@ record ResponsesRequest(ChatSettings settings, ConversationRequest request) {
         Optional.ofNullable(options.temperature(omitted)).ifPresent(value -> body.put("temperature", value));
         Optional.ofNullable(options.maxTokens()).ifPresent(limit -> body.put("max_output_tokens", limit));
         Optional.ofNullable(options.retention(omitted)).ifPresent(time -> body.put(GenerationOptions.RETENTION, time));
-        return ResponseCreateParams.builder()
-                .additionalBodyProperties(SdkJson.values(body))
-                .build();
+        return ObjectMappers.jsonMapper()
+                .valueToTree(SdkJson.values(body))
+                .toString()
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Sets a property of an object, and keeps the others that the extra parameters have given that object. */

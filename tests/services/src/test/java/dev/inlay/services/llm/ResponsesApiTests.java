@@ -65,6 +65,7 @@ class ResponsesApiTests {
                         .withMaxTokens(99)
                         .withPromptCacheRetention(Duration.ofHours(24))));
 
+        assertThat(service.last().headers().get("Authorization")).isEqualTo("Bearer " + ScriptedService.KEY);
         assertThat(service.last().body()).isEqualTo(json("""
                 {"model": "gpt-6-sol", "store": false, "max_output_tokens": 99, "prompt_cache_retention": "24h",
                  "service_tier": "flex", "reasoning": {"effort": "low"},
@@ -90,6 +91,7 @@ class ResponsesApiTests {
 
         assertThat(service.last().uri()).isEqualTo("/openai/responses?api-version=2025-04-01-preview");
         assertThat(service.last().body().get("model").asText()).isEqualTo("mine");
+        assertThat(service.last().headers().get("api-key")).isEqualTo(ScriptedService.KEY);
     }
 
     @Test

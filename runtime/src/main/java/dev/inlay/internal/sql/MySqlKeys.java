@@ -1,6 +1,6 @@
 package dev.inlay.internal.sql;
 
-import java.util.Collections;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -27,8 +27,26 @@ public final class MySqlKeys {
                 + " = found.wanted";
     }
 
-    /** The same for so many keys that are parameters. A driver may send a text as bytes, which no index of a text could be used for. */
-    public static String deleteTexts(String table, String column, int count) {
-        return delete(table, column, Collections.nCopies(count, "convert(? using utf8mb4)"));
+    /** The same for keys that are texts. */
+    public static String deleteTexts(String table, String column, List<String> keys) {
+        return delete(table, column, keys.stream().map(MySqlKeys::asText).toList());
+    }
+
+    /** A driver may send a text as bytes, which no index of a text could be used for. */
+    public static String asText(String expression) {
+        return "convert(" + expression + " using utf8mb4)";
+    }
+
+    /**
+     * Checks a key before the server would cut it, or refuse it with the name of a column.
+     *
+     * @throws IllegalArgumentException if the key has more bytes in UTF-8
+     */
+    public static void checkLength(String subject, String key, int maxBytes) {
+        int bytes = key.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > maxBytes) {
+            throw new IllegalArgumentException(
+                    subject + " has " + bytes + " bytes (expected: at most " + maxBytes + " in MySQL)");
+        }
     }
 }

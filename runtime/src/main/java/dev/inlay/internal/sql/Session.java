@@ -30,7 +30,11 @@ public final class Session implements AutoCloseable {
     /** Statements with a varying text, such as a list of markers, must not fill the memory. */
     private static final int MAX_CACHED = 256;
 
+    /** What a packet has beside the text of a statement. */
+    private static final int PACKET_HEADER_BYTES = 64;
+
     private final Connection connection;
+    private final DeferredStatements deferred = new DeferredStatements();
     private final @Nullable Map<String, Prepared> cache;
     private final Map<String, Markers> numbered = new HashMap<>();
     private SessionSetup setup = SessionSetup.NONE;
@@ -83,6 +87,9 @@ public final class Session implements AutoCloseable {
 
     /** For what only one driver has. */
     public Connection connection() {
+        if (!deferred.isEmpty()) {
+            throw new IllegalStateException("a statement on the connection would overtake the deferred ones");
+        }
         return connection;
     }
 
@@ -123,8 +130,55 @@ public final class Session implements AutoCloseable {
         update(sql);
     }
 
+    /**
+     * Executes a statement of a transaction together with the next one, which saves a round trip if that has no parameters. A failure is
+     * that of the next statement or of the commit. The server skips the statements that follow a failed one, so the work must not catch that failure.
+     */
+    public void defer(String sql) throws SQLException {
+        if (!isInTransaction) {
+            throw new IllegalStateException("outside a transaction, nothing ensures that a deferred statement is sent");
+        }
+        checkSize((long) sql.length() + PACKET_HEADER_BYTES);
+        deferred.add(sql);
+    }
+
+    /** For a connection that accepts several statements in one text. Otherwise each deferred statement is sent alone. */
+    public void joinDeferredStatements() {
+        deferred.joinStatements();
+    }
+
+    private boolean joinsDeferred(String sql, @Nullable Object[] parameters) {
+        return parameters.length == 0 && deferred.canPrecede(sql, maxPacket - PACKET_HEADER_BYTES);
+    }
+
+    private long runAfterDeferred(String sql, Predicate<Row> read) throws SQLException {
+        List<String> before = deferred.removeAll();
+        String all = String.join(DeferredStatements.SEPARATOR, before) + DeferredStatements.SEPARATOR + sql;
+        return runPlain(statement -> {
+            boolean hasRows = statement.execute(all);
+            for (int skipped = 0; skipped < before.size(); skipped++) {
+                hasRows = statement.getMoreResults();
+            }
+            if (hasRows) {
+                readRows(statement.getResultSet(), read);
+            }
+            return hasRows ? 0 : statement.getUpdateCount();
+        });
+    }
+
+    private void sendDeferred() throws SQLException {
+        if (!deferred.isEmpty()) {
+            for (String sql : deferred.removeAll()) {
+                execute(sql);
+            }
+        }
+    }
+
     /** Executes a statement, and returns how many rows it has changed. Rows that it returns are ignored. */
     public long update(String sql, @Nullable Object... parameters) throws SQLException {
+        if (joinsDeferred(sql, parameters)) {
+            return runAfterDeferred(sql, row -> false);
+        }
         return run(sql, parameters, statement -> {
             if (statement instanceof PreparedStatement prepared ? prepared.execute() : statement.execute(sql)) {
                 // An open result of a cached statement would keep its locks.
@@ -140,6 +194,7 @@ public final class Session implements AutoCloseable {
         if (!batchesInserts && sql.regionMatches(true, 0, "insert", 0, "insert".length())) {
             return Objects.requireNonNull(transaction(same -> updateEach(sql, parameters)));
         }
+        sendDeferred();
         return runPrepared(sql, true, (statement, markers) -> {
             for (@Nullable Object[] each : parameters) {
                 checkSize(sql, each);
@@ -179,14 +234,22 @@ public final class Session implements AutoCloseable {
 
     /** Passes the rows of a statement to a reader until that returns false. */
     public void queryWhile(String sql, Predicate<Row> read, @Nullable Object... parameters) throws SQLException {
+        if (joinsDeferred(sql, parameters)) {
+            runAfterDeferred(sql, read);
+            return;
+        }
         run(sql, parameters, statement -> {
             try (ResultSet result = statement instanceof PreparedStatement prepared
                     ? prepared.executeQuery()
                     : statement.executeQuery(sql)) {
-                Row row = new JdbcRow(result);
-                return readWhile(result, () -> read.test(row));
+                return readRows(result, read);
             }
         });
+    }
+
+    private static long readRows(ResultSet result, Predicate<Row> read) throws SQLException {
+        Row row = new JdbcRow(result);
+        return readWhile(result, () -> read.test(row));
     }
 
     /**
@@ -195,6 +258,7 @@ public final class Session implements AutoCloseable {
      * @param read returns the size of the row in bytes
      */
     public void scan(String sql, ToLongFunction<Row> read, @Nullable Object... parameters) throws SQLException {
+        sendDeferred();
         // A driver may need a prepared statement to read in parts.
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             Markers.inOrder(sql).bind(statement, parameters);
@@ -237,8 +301,16 @@ public final class Session implements AutoCloseable {
         if (isInTransaction || !connection.getAutoCommit()) {
             return work.run(this);
         }
-        transactions.begin(this);
         isInTransaction = true;
+        try {
+            return runInTransaction(work);
+        } finally {
+            isInTransaction = false;
+        }
+    }
+
+    private <T> @Nullable T runInTransaction(Work<T> work) throws SQLException {
+        transactions.begin(this);
         try {
             T result = work.run(this);
             transactions.commit(this);
@@ -246,13 +318,12 @@ public final class Session implements AutoCloseable {
         } catch (SQLException | RuntimeException | Error e) {
             rollBack();
             throw e;
-        } finally {
-            isInTransaction = false;
         }
     }
 
     /** Leaves no transaction open: if that is not certain, the connection is closed. */
     private void rollBack() {
+        deferred.removeAll();
         try {
             transactions.rollBack(this);
         } catch (SQLException e) {
@@ -283,6 +354,10 @@ public final class Session implements AutoCloseable {
             // A driver may send each byte as two digits.
             size += parameter instanceof byte[] bytes ? 2L * bytes.length : Database.sizeOf(parameter);
         }
+        checkSize(size);
+    }
+
+    private void checkSize(long size) throws SQLException {
         if (size > maxPacket) {
             throw new SQLDataException(
                     "the data need a statement of " + size + " bytes (expected: at most " + maxPacket
@@ -292,17 +367,22 @@ public final class Session implements AutoCloseable {
     }
 
     private long run(String sql, @Nullable Object[] parameters, Execution execution) throws SQLException {
+        sendDeferred();
         if (parameters.length == 0 && cacheFor(sql) == null) {
-            try (Statement statement = connection.createStatement()) {
-                statement.setEscapeProcessing(false);
-                return execution.run(statement);
-            }
+            return runPlain(execution);
         }
         checkSize(sql, parameters);
         return runPrepared(sql, parameters.length > 0, (statement, markers) -> {
             markers.bind(statement, parameters);
             return execution.run(statement);
         });
+    }
+
+    private long runPlain(Execution execution) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            return execution.run(statement);
+        }
     }
 
     /** Null if there is no cache, or if it has no room for this statement. */

@@ -1,5 +1,6 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.internal.sql.Connector;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.TransactionControl;
 import java.sql.SQLException;
@@ -33,12 +34,27 @@ record AutoCommitSwitch(String begin, String afterwards) implements TransactionC
                     "SET wait_timeout = " + waitTimeout + ", autocommit = 1");
         }
         session.controlTransactions(control);
-        PipelinedTransaction.prepare(session, control);
+        if (acceptsSeveralStatements(session)) {
+            session.joinDeferredStatements();
+        }
+    }
+
+    /** A proxy may refuse several statements in one text, and a data source ignores {@code allowMultiQueries}. */
+    private static boolean acceptsSeveralStatements(Session session) throws SQLException {
+        try {
+            session.execute("DO 1; DO 1");
+            return true;
+        } catch (SQLException e) {
+            if (MySqlException.classify(e) != Connector.Fault.OTHER) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     @Override
     public void begin(Session session) throws SQLException {
-        session.execute(begin);
+        session.defer(begin);
     }
 
     @Override

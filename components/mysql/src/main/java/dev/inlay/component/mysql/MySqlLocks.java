@@ -1,6 +1,8 @@
 package dev.inlay.component.mysql;
 
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
+import dev.inlay.internal.sql.MySqlRows;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
 import dev.inlay.lock.UnlockStatus;
@@ -46,7 +48,7 @@ record MySqlLocks(String table) implements LockStatements {
     @Override
     public @Nullable Long acquire(Session session, String key, String owner, long millis) throws SQLException {
         // Otherwise "insert ignore" would cut it.
-        ByteLimits.check("the key of the lock", key, MAX_KEY_BYTES);
+        MySqlKeys.checkLength("the key of the lock", key, MAX_KEY_BYTES);
         String takeOver = "update " + table + " set owner = ?, expires_at = " + EXPIRY
                 + ", token = last_insert_id(greatest(token + 1, " + NOW
                 + ")) where lock_key = ? and (owner is null or expires_at <= " + NOW + ")";
@@ -75,13 +77,7 @@ record MySqlLocks(String table) implements LockStatements {
 
     @Override
     public long cleanUp(Session session) throws SQLException {
-        ExpiredRows old = new ExpiredRows(table, "lock_key", "greatest(expires_at, token) < " + NOW + " - 600000000");
-        long deleted = 0;
-        long last;
-        do {
-            last = old.deletePage(session);
-            deleted += last;
-        } while (last > 0 && deleted < MAX_CLEANUP_ROWS);
-        return deleted;
+        String isOld = " where greatest(expires_at, token) < " + NOW + " - 600000000";
+        return new MySqlRows(table, "lock_key", isOld, List.of()).delete(session, MAX_CLEANUP_ROWS);
     }
 }

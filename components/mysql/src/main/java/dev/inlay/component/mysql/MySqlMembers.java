@@ -3,6 +3,7 @@ package dev.inlay.component.mysql;
 import dev.inlay.cluster.internal.MemberStore.Acknowledgement;
 import dev.inlay.cluster.internal.MemberStore.Renewal;
 import dev.inlay.cluster.internal.sql.MemberStatements;
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.SqlFormat;
@@ -128,7 +129,7 @@ record MySqlMembers(String prefix) implements MemberStatements {
 
     @Override
     public long createDocument(Session session, String name, String content) throws SQLException {
-        ByteLimits.check("the name of the document", name, MAX_NAME_BYTES);
+        MySqlKeys.checkLength("the name of the document", name, MAX_NAME_BYTES);
         return session.update(
                 "insert ignore into " + prefix + "documents (name, content) values (?, ?)", name, content);
     }

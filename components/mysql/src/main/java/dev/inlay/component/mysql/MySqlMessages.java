@@ -4,6 +4,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.concurrent.RolledBackException;
 import dev.inlay.internal.deadletter.OwnDeadLetters.Usage;
 import dev.inlay.internal.sql.Database;
+import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.pubsub.internal.sql.BrokerSettings;
@@ -88,8 +89,8 @@ final class MySqlMessages implements MessageStore {
     @Override
     public Mono<Integer> group(String topic, String name) {
         return database.run(0, session -> {
-            ByteLimits.check("the name of the topic", topic, MessageSchema.MAX_NAME_BYTES);
-            ByteLimits.check("the name of the consumer group", name, MessageSchema.MAX_NAME_BYTES);
+            MySqlKeys.checkLength("the name of the topic", topic, MessageSchema.MAX_NAME_BYTES);
+            MySqlKeys.checkLength("the name of the consumer group", name, MessageSchema.MAX_NAME_BYTES);
             // Reads first, because an insert uses up an id even if it is ignored.
             Integer known = findGroup(session, topic, name);
             if (known != null) {

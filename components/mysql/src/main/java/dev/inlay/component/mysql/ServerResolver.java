@@ -65,21 +65,24 @@ record ServerResolver(@Nullable Supplier<? extends ApplicationConnections> appli
      * @throws InvalidComponentException if there is none, or a setting has no valid value
      */
     ServerAccess shared(ComponentContext context) {
-        return server(context, true);
+        return server(context, true, IDLE_TRANSACTION_TIMEOUT);
     }
 
     /** A state store with a connection string has a pool of its own, unless it sets the size. */
     ServerAccess ofState(ComponentContext context) {
         ComponentMetadata metadata = context.metadata();
-        return server(context, metadata.find("connectionString") == null || metadata.find("maxConns") != null);
+        if (metadata.find("connectionString") == null) {
+            return shared(context);
+        }
+        // As in Dapr, its transactions have no timeout.
+        return server(context, metadata.find("maxConns") != null, Duration.ZERO);
     }
 
-    private ServerAccess server(ComponentContext context, boolean isShared) {
+    private ServerAccess server(ComponentContext context, boolean isShared, Duration defaultIdleTimeout) {
         ComponentMetadata metadata = context.metadata();
         int seconds = metadata.number("timeoutInSeconds", DEFAULT_TIMEOUT_SECONDS);
         Duration timeout = Duration.ofSeconds(seconds > 0 ? seconds : DEFAULT_TIMEOUT_SECONDS);
-        Duration idleTimeout =
-                metadata.duration("idleTransactionTimeout", isShared ? IDLE_TRANSACTION_TIMEOUT : Duration.ZERO);
+        Duration idleTimeout = metadata.duration("idleTransactionTimeout", defaultIdleTimeout);
         String connectionString = metadata.find("connectionString");
         String schemaName = metadata.find("schemaName");
         if (connectionString == null) {

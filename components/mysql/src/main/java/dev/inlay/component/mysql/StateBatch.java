@@ -1,6 +1,8 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.internal.sql.MySqlKeys;
+import dev.inlay.internal.sql.Row;
+import dev.inlay.internal.sql.Session;
 import dev.inlay.state.Concurrency;
 import dev.inlay.state.EtagMismatchException;
 import dev.inlay.state.ExpectedValue;
@@ -9,7 +11,6 @@ import dev.inlay.state.StoreOperation;
 import dev.inlay.state.StoreSet;
 import dev.inlay.state.StoredValue;
 import dev.inlay.state.UnexpectedValueException;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,14 +64,13 @@ final class StateBatch {
     }
 
     /** Returns for each change the condition that it has failed; empty for one that was applied. */
-    List<Optional<RuntimeException>> apply(PipelinedTransaction transaction, List<StateChange> changes)
-            throws SQLException {
-        lock(transaction, changes);
+    List<Optional<RuntimeException>> apply(Session session, List<StateChange> changes) throws SQLException {
+        lock(session, changes);
         List<Optional<RuntimeException>> results = new ArrayList<>();
         for (StateChange change : changes) {
             results.add(decide(change));
         }
-        write(transaction);
+        write(session);
         return results;
     }
 
@@ -79,7 +79,7 @@ final class StateBatch {
                 || (operation instanceof StoreSet set && set.concurrency() == Concurrency.FIRST_WRITE);
     }
 
-    private void lock(PipelinedTransaction transaction, List<StateChange> changes) throws SQLException {
+    private void lock(Session session, List<StateChange> changes) throws SQLException {
         List<String> withValue = changes.stream()
                 .flatMap(change -> change.expected().stream())
                 .map(ExpectedValue::key)
@@ -93,22 +93,21 @@ final class StateBatch {
         if (conditional.isEmpty()) {
             return;
         }
-        String value = withValue.isEmpty() ? "NULL" : "IF(id IN " + Literals.list(withValue) + ", value, NULL)";
-        transaction.query(
-                "SELECT id, " + StateTable.IS_LIVE + ", eTag, " + value + ", isbinary FROM " + table.name()
-                        + " FORCE INDEX (PRIMARY) WHERE id IN " + Literals.list(conditional) + " FOR UPDATE",
+        String value = withValue.isEmpty() ? "NULL" : "IF(id IN " + SqlLiterals.list(withValue) + ", value, NULL)";
+        session.queryWhile(
+                "SELECT " + value + ", " + StateTable.OTHER_COLUMNS + ", " + StateTable.IS_LIVE + " FROM "
+                        + table.name() + " FORCE INDEX (PRIMARY) WHERE id IN " + SqlLiterals.list(conditional)
+                        + " FOR UPDATE",
                 this::remember);
     }
 
-    private void remember(ResultSet row) throws SQLException {
-        String key = row.getString(1);
-        locked.add(key);
-        if (row.getBoolean(2)) {
-            String json = row.getString(4);
-            StateTable.Entry entry = new StateTable.Entry(
-                    key, json == null ? null : new ValueColumn(json, row.getBoolean(5)), row.getString(3), null);
-            stored.put(key, new Present(entry.etag(), entry::stored, null));
+    private boolean remember(Row row) {
+        StateTable.Entry entry = StateTable.entry(row);
+        locked.add(entry.key());
+        if (row.require(5, Boolean.class)) {
+            stored.put(entry.key(), new Present(entry.etag(), entry::stored, null));
         }
+        return true;
     }
 
     private @Nullable Present present(String key, Map<String, Optional<Present>> own) {
@@ -154,7 +153,7 @@ final class StateBatch {
         return new Present(etag, () -> new StoredValue(set.value(), etag, null, Map.of()), set);
     }
 
-    private void write(PipelinedTransaction transaction) {
+    private void write(Session session) throws SQLException {
         List<Present> inserts = new ArrayList<>();
         List<Present> upserts = new ArrayList<>();
         List<String> deletes = new ArrayList<>();
@@ -168,35 +167,33 @@ final class StateBatch {
                 deletes.add(key);
             }
         });
-        insert(transaction, inserts, "");
+        insert(session, inserts, "");
         insert(
-                transaction,
+                session,
                 upserts,
                 " ON DUPLICATE KEY UPDATE value = VALUES(value), isbinary = VALUES(isbinary), eTag = VALUES(eTag),"
                         + " expiredate = VALUES(expiredate)");
         if (!deletes.isEmpty()) {
-            List<String> keys = deletes.stream().map(StateBatch::converted).toList();
-            transaction.update(MySqlKeys.delete(table.name(), "id", keys));
+            List<String> keys = deletes.stream().map(SqlLiterals::of).toList();
+            session.defer(MySqlKeys.deleteTexts(table.name(), "id", keys));
         }
     }
 
-    private static String converted(String text) {
-        return "CONVERT(" + Literals.of(text) + " USING utf8mb4)";
-    }
-
-    private void insert(PipelinedTransaction transaction, List<Present> rows, String onConflict) {
+    private void insert(Session session, List<Present> rows, String onConflict) throws SQLException {
         if (!rows.isEmpty()) {
             String start = "INSERT INTO " + table.name() + StateTable.COLUMNS + " VALUES ";
-            transaction.update(rows.stream().map(this::values).collect(Collectors.joining(", ", start, onConflict)));
+            session.defer(rows.stream().map(this::values).collect(Collectors.joining(", ", start, onConflict)));
         }
     }
 
     private String values(Present row) {
         StoreSet set = Objects.requireNonNull(row.write());
         ValueColumn value = ValueColumn.of(set.value(), table.columns().parsesJson());
-        Long seconds = StateTable.secondsToLive(set);
-        return "(" + Literals.of(value.json()) + ", " + value.isBinary() + ", " + Literals.of(row.etag()) + ", "
-                + (seconds == null ? "NULL" : "CURRENT_TIMESTAMP + INTERVAL " + seconds + " SECOND") + ", "
-                + Literals.of(set.key()) + ")";
+        return StateTable.values(
+                SqlLiterals.of(value.json()),
+                String.valueOf(value.isBinary()),
+                SqlLiterals.of(row.etag()),
+                Objects.toString(StateTable.secondsToLive(set), "NULL"),
+                SqlLiterals.of(set.key()));
     }
 }

@@ -1,6 +1,8 @@
 package dev.inlay.component.mysql;
 
 import dev.inlay.error.StateError;
+import dev.inlay.internal.sql.MySqlKeys;
+import dev.inlay.internal.sql.MySqlRows;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import dev.inlay.internal.sql.Work;
@@ -49,14 +51,8 @@ final class StateTable {
     private static final String KEY_BYTES = "CAST(CONVERT(id USING utf8mb4) AS BINARY)";
     private static final String HAS_KEY = "id = ? AND " + KEY_BYTES + " = CAST(? AS BINARY)";
     private static final String HAS_ETAG = "CAST(eTag AS BINARY) = CAST(? AS BINARY) AND " + IS_LIVE;
-    private static final String EXPIRY = "CURRENT_TIMESTAMP + INTERVAL ? SECOND";
-
-    /** MySQL's driver may send a text as bytes, of which the server makes no JSON. */
-    private static final String JSON = "CONVERT(? USING utf8mb4)";
-
     static final String COLUMNS = " (value, isbinary, eTag, expiredate, id)";
-    private static final String VALUES = "(" + JSON + ", ?, ?, " + EXPIRY + ", ?)";
-    private static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
+    static final String OTHER_COLUMNS = "isbinary, eTag, UNIX_TIMESTAMP(expiredate), id";
 
     /** The beginning of a pattern, up to its first wildcard. */
     private static final Pattern LITERAL = Pattern.compile("(?s)(?:[^%_\\\\]|\\\\.)++");
@@ -95,9 +91,18 @@ final class StateTable {
         this.insertIfAbsent = insertOrReplaceIf(IS_EXPIRED);
     }
 
+    /** A row of the {@link #COLUMNS}, from an expression for each. The server makes no JSON of a text that a driver has sent as bytes. */
+    static String values(String json, String isBinary, String etag, String secondsToLive, String key) {
+        return "(" + String.join(", ", MySqlKeys.asText(json), isBinary, etag, expiry(secondsToLive), key) + ")";
+    }
+
+    private static String expiry(String secondsToLive) {
+        return "CURRENT_TIMESTAMP + INTERVAL " + secondsToLive + " SECOND";
+    }
+
     /** Assignments see the results of earlier ones, so the new ETag tells the others whether the condition held. */
     private String insertOrReplaceIf(String condition) {
-        return "INSERT INTO " + table + COLUMNS + " VALUES " + VALUES
+        return "INSERT INTO " + table + COLUMNS + " VALUES " + values("?", "?", "?", "?", "?")
                 + " ON DUPLICATE KEY UPDATE eTag = IF(" + condition + ", VALUES(eTag), eTag)"
                 + Stream.of("id", "value", "isbinary", "expiredate")
                         .map(column -> ", %1$s = IF(eTag = VALUES(eTag), VALUES(%1$s), %1$s)".formatted(column))
@@ -125,7 +130,7 @@ final class StateTable {
     }
 
     /** Reads the value and then {@link #OTHER_COLUMNS}. */
-    private static Entry entry(Row row) {
+    static Entry entry(Row row) {
         String value = row.get(0, String.class);
         Long expiry = row.get(3, Long.class);
         return new Entry(
@@ -248,8 +253,9 @@ final class StateTable {
         Long seconds = secondsToLive(set);
         String etag = UUID.randomUUID().toString();
         if (set.etag() != null) {
-            String sql = "UPDATE " + table + " SET value = " + JSON + ", isbinary = ?, eTag = ?, expiredate = " + EXPIRY
-                    + " WHERE " + HAS_KEY + " AND " + HAS_ETAG;
+            String sql = "UPDATE " + table + " SET value = " + MySqlKeys.asText("?")
+                    + ", isbinary = ?, eTag = ?, expiredate = " + expiry("?") + " WHERE " + HAS_KEY + " AND "
+                    + HAS_ETAG;
             return write(session, key, sql, value.json(), value.isBinary(), etag, seconds, key, key, set.etag()) > 0;
         }
         boolean isFirst = set.concurrency() == Concurrency.FIRST_WRITE;
@@ -321,7 +327,7 @@ final class StateTable {
         if (!columns.isExact()) {
             return session.update("DELETE FROM " + table + " WHERE " + IS_EXPIRED + " LIMIT " + PAGE_ROWS) == PAGE_ROWS;
         }
-        return new ExpiredRows(table, "id", IS_EXPIRED).deletePage(session) > 0;
+        return new MySqlRows(table, "id", " where " + IS_EXPIRED, List.of()).delete(session, PAGE_ROWS) >= PAGE_ROWS;
     }
 
     private static List<Entry> find(Session session, String sql, String key) throws SQLException {

@@ -107,10 +107,7 @@ final class StateWriter {
         List<StateChange> changes =
                 batch.stream().map(pending -> pending.change).toList();
         long bytes = changes.stream().mapToLong(StateChange::bytes).sum();
-        return givingUp.run(
-                        bytes,
-                        session -> PipelinedTransaction.run(
-                                session, transaction -> new StateBatch(table).apply(transaction, changes)))
+        return givingUp.transaction(bytes, session -> new StateBatch(table).apply(session, changes))
                 .doOnNext(results -> {
                     for (int index = 0; index < batch.size(); index++) {
                         batch.get(index).failedCondition = results.get(index).orElse(null);

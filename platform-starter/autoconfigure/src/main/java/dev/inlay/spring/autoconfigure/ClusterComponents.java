@@ -68,6 +68,7 @@ record ClusterComponents(Store store, InlayProperties properties) {
         }
         if (store == Store.MYSQL) {
             metadata.put("maxConns", "8");
+            metadata.put("idleTransactionTimeout", "3s");
         }
         metadata.putAll(properties.cluster().metadata());
         return metadata;

@@ -6,10 +6,10 @@ import dev.inlay.internal.sql.SqlServer;
 import dev.inlay.job.internal.sql.JobScope;
 import dev.inlay.job.internal.sql.SqlJobStore;
 import dev.inlay.job.internal.store.JobStore;
+import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -120,7 +120,7 @@ public final class SqlClusterStore implements ClusterStore {
 
     @Override
     public Mono<Instant> now() {
-        return database.read(statements::now).map(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
+        return database.read(statements::now).map(Micros::toInstant);
     }
 
     @Override

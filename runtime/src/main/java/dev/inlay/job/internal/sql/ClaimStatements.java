@@ -120,13 +120,14 @@ final class ClaimStatements {
                 .claim(
                         session,
                         ifReadable(rows::trigger),
-                        scope.stored(self.id()),
-                        self.run(),
-                        scope.stored(queue),
-                        floors.of(queue),
-                        latestDue,
-                        limit,
-                        scope.stored(ReplicaTable.queueOf(self)))
+                        new JobDialect.Claim(
+                                scope.stored(self.id()),
+                                self.run(),
+                                scope.stored(queue),
+                                floors.of(queue),
+                                latestDue,
+                                limit,
+                                scope.stored(ReplicaTable.queueOf(self))))
                 .stream()
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(trigger -> trigger.progress().due()))

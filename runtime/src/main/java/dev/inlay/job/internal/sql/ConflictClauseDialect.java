@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** PostgreSQL and SQLite, which have {@code on conflict} and {@code returning}. Only PostgreSQL gets tasks from transactions. */
@@ -103,15 +102,25 @@ final class ConflictClauseDialect implements JobDialect {
     }
 
     @Override
-    public boolean copyAsFailed(Session session, boolean replacesAny, Object[] parameters) throws SQLException {
+    public boolean copyAsFailed(Session session, String newKey, boolean replacesAny, Object[] parameters)
+            throws SQLException {
         String copy = insert + " select ?, ?, 0, failures + 1, 'failed', ?, tick_at, created_at, ?, data from " + jobs
                 + JobRows.ifInQueue(this) + OR_REPLACE;
         return session.update(replacesAny ? copy : copy + " where " + jobs + ".queue = 'failed'", parameters) > 0;
     }
 
     @Override
-    public <T> List<T> claim(Session session, Function<Row, T> read, Object... parameters) throws SQLException {
-        return session.query(claim, read, parameters);
+    public <T> List<T> claim(Session session, Function<Row, T> read, Claim claim) throws SQLException {
+        return session.query(
+                this.claim,
+                read,
+                claim.replica(),
+                claim.run(),
+                claim.queue(),
+                claim.earliestDue(),
+                claim.latestDue(),
+                claim.limit(),
+                claim.newQueue());
     }
 
     @Override
@@ -163,8 +172,11 @@ final class ConflictClauseDialect implements JobDialect {
     }
 
     @Override
-    public Mono<Long> promote(JobWriter writes, Supplier<@Nullable Object[]> parameters) {
-        return writes.update(new Update(promote, parameters));
+    public Mono<Long> promote(JobWriter writes, Supplier<Promotion> promotion) {
+        return writes.update(new Update(promote, () -> {
+            Promotion next = promotion.get();
+            return new Object[] {next.stagedQueue(), next.floor(), next.newQueue()};
+        }));
     }
 
     /** One row is cheaper for the driver and the planner than arrays. */

@@ -79,14 +79,15 @@ public final class FailedRows {
     /** Returns false if the trigger is not in the queue, or if a pending retry has the id. A retry that has failed keeps its own. */
     private boolean copy(Session session, Trigger trigger, long id, String queue, Instant failed, String reason)
             throws SQLException {
+        String newKey = scope.stored(FailedJobs.key(trigger, id));
         Object[] parameters = rows.inQueue(
                 trigger,
                 queue,
-                scope.stored(FailedJobs.key(trigger, id)),
+                newKey,
                 ThreadLocalRandom.current().nextLong(),
                 Micros.of(failed),
                 FailedJobs.definition(trigger, reason).toByteArray());
-        return rows.dialect().copyAsFailed(session, JobKeys.isFailed(trigger.key()), parameters);
+        return rows.dialect().copyAsFailed(session, newKey, JobKeys.isFailed(trigger.key()), parameters);
     }
 
     /** @param id null for all */

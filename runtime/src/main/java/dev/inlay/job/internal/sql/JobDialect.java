@@ -6,11 +6,17 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /** The statements for the {@link JobTables} that differ between databases. Keys, queues and ids are as they are stored. */
 interface JobDialect {
+
+    /** Which jobs a run of a replica moves to its own queue. */
+    record Claim(
+            String replica, long run, String queue, long earliestDue, long latestDue, int limit, String newQueue) {}
+
+    /** @param floor no staged task is due before it */
+    record Promotion(String stagedQueue, long floor, String newQueue) {}
 
     /** The table of jobs, for a statement that finds rows by their keys. */
     String byKey();
@@ -42,14 +48,10 @@ interface JobDialect {
      * @param replacesAny whether a row with the new key is replaced even if it is no failed trigger
      * @param parameters the new key, generation, time and definition, and then those of {@link JobRows#inQueue}
      */
-    boolean copyAsFailed(Session session, boolean replacesAny, Object[] parameters) throws SQLException;
+    boolean copyAsFailed(Session session, String newKey, boolean replacesAny, Object[] parameters) throws SQLException;
 
-    /**
-     * Moves the oldest jobs of a queue that nobody has locked, if the replica is registered, and returns their {@link JobRows#TRIGGER}.
-     *
-     * @param parameters id and run of the replica, the queue, the range of due times, the limit, and last the new queue
-     */
-    <T> List<T> claim(Session session, Function<Row, T> read, Object... parameters) throws SQLException;
+    /** Moves the oldest jobs of a queue that nobody has locked, if the replica is registered, and returns their {@link JobRows#TRIGGER}. */
+    <T> List<T> claim(Session session, Function<Row, T> read, Claim claim) throws SQLException;
 
     /** Deletes a replica with this id, run and number of renewals, unless its row is locked. */
     void evict(Session session, Object... parameters) throws SQLException;
@@ -76,9 +78,9 @@ interface JobDialect {
     /**
      * Gives at most {@link StagedTasks#BATCH} staged tasks their keys, drops the duplicates, and returns the number of both.
      *
-     * @param parameters the queue of the staged tasks, its floor, and the new queue
+     * @param promotion is asked just before the first statement
      */
-    Mono<Long> promote(JobWriter writes, Supplier<@Nullable Object[]> parameters);
+    Mono<Long> promote(JobWriter writes, Supplier<Promotion> promotion);
 
     /** The insert of an application's transaction, for rows with the values of {@link JobRows#ALL} except for the two counters. */
     Update insertTasks(String table, List<Object[]> rows);

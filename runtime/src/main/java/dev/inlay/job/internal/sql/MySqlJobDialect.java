@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.internal.sql.MySqlKeys;
 import dev.inlay.internal.sql.MySqlProbes;
+import dev.inlay.internal.sql.MySqlRows;
 import dev.inlay.internal.sql.Row;
 import dev.inlay.internal.sql.Session;
 import java.sql.SQLException;
@@ -15,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
@@ -29,9 +29,6 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
 
     /** An index entry has 3,072 bytes. The rest is for the suffix of a staged task, and for what precedes a target in a queue's name. */
     private static final int MAX_KEY_BYTES = 2_700;
-
-    /** So many of the longest keys fit into the smallest usual packet, of 4 MiB. */
-    private static final int KEYS_PER_STATEMENT = 500;
 
     /** Not {@code values}: a driver would merge such inserts of a batch, and could not count the rows of each. */
     private static final String VALUES = " select ?, ?, ?, ?, ?, ?, ?, ?, ?, ?";
@@ -61,11 +58,7 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
     /** The server would cut the key, in {@code insert ignore} and in a session of the application that is not strict. */
     @Override
     public void checkKey(String key) {
-        int bytes = key.getBytes(UTF_8).length;
-        if (bytes > MAX_KEY_BYTES) {
-            throw new IllegalArgumentException("the name of the job, with its application and actor, has " + bytes
-                    + " bytes (expected: at most " + MAX_KEY_BYTES + " in MySQL)");
-        }
+        MySqlKeys.checkLength("the name of the job, with its application and actor,", key, MAX_KEY_BYTES);
     }
 
     private String insertIgnore() {
@@ -95,11 +88,11 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
 
     /** The source's columns have other names, because those of the table would be ambiguous in the assignments. */
     @Override
-    public boolean copyAsFailed(Session session, boolean replacesAny, Object[] parameters) throws SQLException {
+    public boolean copyAsFailed(Session session, String newKey, boolean replacesAny, Object[] parameters)
+            throws SQLException {
         String isPending = "select queue <> 'failed' from " + scope.jobs() + " where job_key = ? for update";
         if (!replacesAny
-                && Boolean.TRUE.equals(
-                        session.queryFirst(isPending, row -> row.require(0, Boolean.class), parameters[0]))) {
+                && Boolean.TRUE.equals(session.queryFirst(isPending, row -> row.require(0, Boolean.class), newKey))) {
             return false;
         }
         String copy = JobRows.insertInto(scope.jobs())
@@ -110,8 +103,7 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
     }
 
     @Override
-    public <T> List<T> claim(Session session, Function<Row, T> read, Object... parameters) throws SQLException {
-        int last = parameters.length - 1;
+    public <T> List<T> claim(Session session, Function<Row, T> read, Claim claim) throws SQLException {
         List<Object> keys = new ArrayList<>();
         List<T> claimed = session.query(
                 "select " + JobRows.TRIGGER + " from " + byQueue() + ReplicaTable.ifRegistered(scope)
@@ -120,8 +112,13 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
                     keys.add(row.require("job_key", String.class));
                     return read.apply(row);
                 },
-                Arrays.copyOf(parameters, last));
-        inChunks(keys, some -> update(session, "queue = ? where true", List.of(parameters[last]), some));
+                claim.replica(),
+                claim.run(),
+                claim.queue(),
+                claim.earliestDue(),
+                claim.latestDue(),
+                claim.limit());
+        inChunks(keys, some -> update(session, "queue = ? where true", List.of(claim.newQueue()), some));
         return claimed;
     }
 
@@ -162,14 +159,11 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
 
     @Override
     public long delete(Session session, String condition, Object... parameters) throws SQLException {
-        return changeAll(session, condition, parameters, keys -> delete(session, keys, condition, parameters));
+        return jobsWhere(condition, parameters).delete(session, Long.MAX_VALUE);
     }
 
-    private long delete(Session session, List<Object> keys, String condition, Object... parameters)
-            throws SQLException {
-        return session.update(
-                MySqlKeys.deleteTexts(scope.jobs(), "job_key", keys.size()) + condition,
-                Stream.concat(keys.stream(), Arrays.stream(parameters)).toArray());
+    private MySqlRows jobsWhere(String condition, Object... parameters) {
+        return new MySqlRows(scope.jobs(), "job_key", condition, Arrays.asList(parameters));
     }
 
     @Override
@@ -180,7 +174,7 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
     @Override
     public long deleteFailed(Session session, String query, Object... parameters) throws SQLException {
         List<Object> keys = session.query(query, MySqlJobDialect::text, parameters);
-        return inChunks(keys, some -> delete(session, some, " where queue = 'failed'"));
+        return inChunks(keys, some -> jobsWhere(" where queue = 'failed'").deleteAmong(session, some));
     }
 
     @Override
@@ -188,8 +182,8 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
             throws SQLException {
         List<Object> leading =
                 Stream.concat(values.stream(), Arrays.stream(parameters)).toList();
-        return changeAll(
-                session, condition, parameters, keys -> update(session, assignments + condition, leading, keys));
+        return jobsWhere(condition, parameters)
+                .change(session, Long.MAX_VALUE, keys -> update(session, assignments + condition, leading, keys));
     }
 
     /** @param change assignments and a condition */
@@ -200,43 +194,26 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
                 Stream.concat(parameters.stream(), keys.stream()).toArray());
     }
 
-    /** Changes the rows with some keys, and returns their number. */
-    private interface Change {
-        long of(List<Object> keys) throws SQLException;
-    }
-
-    /** The change must make a row fail the condition. */
-    private long changeAll(Session session, String condition, Object[] parameters, Change change) throws SQLException {
-        String page = "select job_key from " + scope.jobs() + condition + " limit " + KEYS_PER_STATEMENT;
+    private static long inChunks(List<Object> keys, MySqlRows.Change change) throws SQLException {
         long changed = 0;
-        List<Object> keys;
-        do {
-            keys = session.query(page, MySqlJobDialect::text, parameters);
-            changed += inChunks(keys, change);
-        } while (keys.size() == KEYS_PER_STATEMENT);
-        return changed;
-    }
-
-    private static long inChunks(List<Object> keys, Change change) throws SQLException {
-        long changed = 0;
-        for (int from = 0; from < keys.size(); from += KEYS_PER_STATEMENT) {
-            changed += change.of(keys.subList(from, Math.min(from + KEYS_PER_STATEMENT, keys.size())));
+        for (int from = 0; from < keys.size(); from += MySqlRows.PAGE_ROWS) {
+            changed += change.of(keys.subList(from, Math.min(from + MySqlRows.PAGE_ROWS, keys.size())));
         }
         return changed;
     }
 
     @Override
-    public Mono<Long> promote(JobWriter writes, Supplier<@Nullable Object[]> parameters) {
-        return writes.transaction(session -> promote(session, parameters.get()));
+    public Mono<Long> promote(JobWriter writes, Supplier<Promotion> promotion) {
+        return writes.transaction(session -> promote(session, promotion.get()));
     }
 
-    private long promote(Session session, @Nullable Object[] parameters) throws SQLException {
+    private long promote(Session session, Promotion promotion) throws SQLException {
         List<Object> keys = session.query(
                 "select job_key from " + byQueue() + " where queue = ? and due_at >= ? order by due_at limit "
                         + StagedTasks.BATCH + SKIP_LOCKED,
                 MySqlJobDialect::text,
-                parameters[0],
-                parameters[1]);
+                promotion.stagedQueue(),
+                promotion.floor());
         if (keys.isEmpty()) {
             return 0;
         }
@@ -244,8 +221,8 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
                 insertIgnore() + " select left(job_key, length(job_key) - " + StagedTasks.SUFFIX_LENGTH
                         + "), generation, triggered, failures, ?, tick_at, tick_at, created_at, definition, data from "
                         + byKey() + " where job_key in " + MySqlKeys.markers(keys.size()) + " order by created_at",
-                Stream.concat(Stream.of(parameters[2]), keys.stream()).toArray());
-        return delete(session, keys, "");
+                Stream.concat(Stream.of(promotion.newQueue()), keys.stream()).toArray());
+        return jobsWhere("").deleteAmong(session, keys);
     }
 
     /** Texts are sent as bytes, because the application's connection may have another character set. */

@@ -2,9 +2,9 @@ package dev.inlay.job.internal.sql;
 
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Session;
+import dev.inlay.job.internal.trigger.Micros;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import reactor.core.publisher.Mono;
 
 /** Reads the clock of a PostgreSQL server. */
@@ -13,7 +13,7 @@ public final class PostgresTime {
     private PostgresTime() {}
 
     public static Mono<Instant> of(Database database) {
-        return database.read(PostgresTime::micros).map(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
+        return database.read(PostgresTime::micros).map(Micros::toInstant);
     }
 
     /** Since 1970. */

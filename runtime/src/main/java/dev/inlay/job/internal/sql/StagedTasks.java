@@ -66,7 +66,7 @@ final class StagedTasks {
             Mono<Long> batch = dialect.promote(writes, () -> {
                 waiting.remove(queue, this);
                 floor = floors.of(QUEUE + queue);
-                return new Object[] {scope.stored(QUEUE + queue), floor, scope.stored(queue)};
+                return new JobDialect.Promotion(scope.stored(QUEUE + queue), floor, scope.stored(queue));
             });
             this.end = batch.doOnTerminate(() -> floors.lower(queue, floor))
                     .repeat()

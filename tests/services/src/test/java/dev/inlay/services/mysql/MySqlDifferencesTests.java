@@ -6,15 +6,29 @@ import org.junit.jupiter.api.Nested;
 class MySqlDifferencesTests {
 
     @Nested
-    class OnMariaDb extends DifferenceCases {
-        OnMariaDb() {
+    class ServerOfMariaDb extends ServerCases {
+        ServerOfMariaDb() {
             super(Vendor.MARIADB);
         }
     }
 
     @Nested
-    class OnMySql extends DifferenceCases {
-        OnMySql() {
+    class ServerOfMySql extends ServerCases {
+        ServerOfMySql() {
+            super(Vendor.MYSQL);
+        }
+    }
+
+    @Nested
+    class TransactionsOnMariaDb extends TransactionCases {
+        TransactionsOnMariaDb() {
+            super(Vendor.MARIADB);
+        }
+    }
+
+    @Nested
+    class TransactionsOnMySql extends TransactionCases {
+        TransactionsOnMySql() {
             super(Vendor.MYSQL);
         }
     }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
  *
  * <p>Nothing is escaped, so the SQL mode does not matter: a text with a character that could end the literal is written as digits.
  */
-final class Literals {
+final class SqlLiterals {
 
-    private Literals() {}
+    private SqlLiterals() {}
 
     /** Has only ASCII characters. */
     static String of(String text) {
@@ -27,6 +27,6 @@ final class Literals {
 
     /** In parentheses, for {@code IN}. */
     static String list(Collection<String> texts) {
-        return texts.stream().map(Literals::of).collect(Collectors.joining(", ", "(", ")"));
+        return texts.stream().map(SqlLiterals::of).collect(Collectors.joining(", ", "(", ")"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.inlay.conversation;
 
+import dev.inlay.conversation.internal.PlainAnswers;
 import reactor.core.publisher.Mono;
 
 /**
@@ -24,7 +25,7 @@ public interface ConversationClient {
      */
     default Mono<String> ask(String component, String prompt) {
         return converse(component, ConversationRequest.of(ConversationMessage.user(prompt)))
-                .map(ConversationResponse::text);
+                .map(response -> PlainAnswers.textOf(component, response));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
 import dev.inlay.conversation.internal.Conversations;
+import dev.inlay.conversation.internal.PlainAnswers;
 import dev.inlay.protocol.internal.api.DaprAiProtos;
 import dev.inlay.protocol.internal.api.DaprAiProtos.ConversationRequestAlpha2;
 import dev.inlay.protocol.internal.api.DaprAiProtos.ConversationResponseAlpha2;
@@ -29,7 +30,7 @@ public final class ConversationCalls {
                 .map(response -> {
                     DaprAiProtos.ConversationResponse.Builder message = DaprAiProtos.ConversationResponse.newBuilder()
                             .addOutputs(ConversationResult.newBuilder()
-                                    .setResult(response.text())
+                                    .setResult(PlainAnswers.textOf(request.getName(), response))
                                     .putAllParameters(request.getParametersMap()));
                     if (!request.getContextID().isEmpty()) {
                         message.setContextID(request.getContextID());

@@ -59,15 +59,11 @@ final class AnthropicModel implements LanguageModel {
                         MessagesRequest.optionalParameters(request),
                         omitted -> service.call(
                                 request, exchange -> send(new MessagesRequest(request, omitted), exchange)))
-                .onErrorMap(RejectedPromptException.class, this::withAdviceOnDefault);
-    }
-
-    private RejectedPromptException withAdviceOnDefault(RejectedPromptException rejection) {
-        String message = String.valueOf(rejection.getMessage());
-        return settings.model().equals(MessagesSettings.DEFAULT_MODEL) && message.contains("status 404")
-                ? new RejectedPromptException(message + "; the service may have retired the default model "
-                        + settings.model() + " (cure: set the field model to a current one)")
-                : rejection;
+                .onErrorMap(
+                        RejectedPromptException.class,
+                        rejection -> settings.model().equals(MessagesSettings.DEFAULT_MODEL)
+                                ? ModelService.withAdviceOnDefault(rejection, settings.model())
+                                : rejection);
     }
 
     private CompletableFuture<ConversationResponse> send(MessagesRequest request, Exchange exchange) {

@@ -11,7 +11,6 @@ import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.internal.service.JsonObjects;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -91,11 +90,10 @@ final class MessagesRequest {
         }
         addTools(params);
         if (schema != null && answerTool == null) {
-            Map<Object, Object> config = new LinkedHashMap<>();
-            if (settings.extraParameters().get(OUTPUT_CONFIG) instanceof Map<?, ?> given) {
-                config.putAll(given);
-            }
-            config.put("format", Map.of("type", "json_schema", "schema", OutputSchema.of(schema)));
+            Map<String, Object> config = JsonObjects.with(
+                    settings.extraParameters().get(OUTPUT_CONFIG),
+                    "format",
+                    Map.of("type", "json_schema", "schema", OutputSchema.of(schema)));
             params.putAdditionalBodyProperty(OUTPUT_CONFIG, JsonValue.from(config));
         }
         return params.build();

@@ -7,6 +7,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
+import dev.inlay.conversation.internal.service.CutOffCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class MessagesResponses {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String FILTERED = "content_filter";
 
     private MessagesResponses() {}
 
@@ -64,18 +64,12 @@ final class MessagesResponses {
                 usage(response.path("usage"))));
     }
 
-    /** The input of a call that was cut off is valid JSON in which fields are missing. */
+    /** The texts, and then the complete calls. A call that another block follows is complete. */
     private static List<JsonNode> completeBlocks(JsonNode content, String finishReason) {
         List<JsonNode> blocks = new ArrayList<>();
-        content.forEach(blocks::add);
-        boolean isAtLimit = finishReason.equals(ConversationResponse.LENGTH);
-        if ((isAtLimit || finishReason.equals(FILTERED)) && isCall(content.path(content.size() - 1))) {
-            blocks.remove(blocks.size() - 1);
-            if (isAtLimit && blocks.stream().noneMatch(MessagesResponses::isCall)) {
-                throw new RejectedPromptException(
-                        "the limit of tokens has cut off the model's call of a tool, or its structured answer (cure: raise maxTokens)");
-            }
-        }
+        List<JsonNode> calls = new ArrayList<>();
+        content.forEach(block -> (isCall(block) ? calls : blocks).add(block));
+        blocks.addAll(isCall(content.path(content.size() - 1)) ? CutOffCalls.removeFrom(calls, finishReason) : calls);
         return blocks;
     }
 
@@ -88,7 +82,7 @@ final class MessagesResponses {
             case "", "end_turn", "stop_sequence", "tool_use" ->
                 hasCalls ? ConversationResponse.TOOL_CALLS : ConversationResponse.STOP;
             case "max_tokens", "model_context_window_exceeded" -> ConversationResponse.LENGTH;
-            case "refusal" -> FILTERED;
+            case "refusal" -> CutOffCalls.FILTERED;
             default -> reason;
         };
     }

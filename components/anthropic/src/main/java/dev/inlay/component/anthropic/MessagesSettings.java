@@ -2,8 +2,6 @@ package dev.inlay.component.anthropic;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.conversation.RejectedPromptException;
-import dev.inlay.conversation.internal.service.JsonObjects;
 import dev.inlay.conversation.internal.service.ModelSettings;
 import java.net.URI;
 import java.util.List;
@@ -28,7 +26,7 @@ record MessagesSettings(URI endpoint, String key, String model, int maxTokens, M
                 ModelSettings.key(metadata),
                 ModelSettings.model(metadata, "ANTHROPIC_MODEL", DEFAULT_MODEL),
                 Objects.requireNonNullElse(ModelSettings.maxTokens(metadata), DEFAULT_MAX_TOKENS),
-                extraParameters(metadata));
+                ModelSettings.extraParameters(metadata, OWN_PARAMETERS));
     }
 
     /** The URL below which {@code messages} is. Dapr's endpoints have the version, and those of Anthropic's SDKs do not. */
@@ -44,21 +42,6 @@ record MessagesSettings(URI endpoint, String key, String model, int maxTokens, M
         URI endpoint = ModelSettings.endpoint(text == null ? DEFAULT_ENDPOINT : text);
         String path = endpoint.getRawPath();
         return path.isEmpty() || path.equals("/anthropic") ? URI.create(endpoint + "/v1") : endpoint;
-    }
-
-    private static Map<String, Object> extraParameters(ComponentMetadata metadata) {
-        String text = Objects.requireNonNullElse(ModelSettings.field(metadata, "extraParameters"), "{}");
-        try {
-            Map<String, Object> parameters = JsonObjects.parse(text, "extraParameters");
-            if (OWN_PARAMETERS.stream().noneMatch(parameters::containsKey)) {
-                return parameters;
-            }
-        } catch (RejectedPromptException e) {
-            throw new InvalidComponentException(
-                    "extraParameters is not a JSON object (expected: such as {\"service_tier\": \"auto\"})");
-        }
-        throw new InvalidComponentException("extraParameters has a parameter that Inlay sets (expected: none of "
-                + String.join(", ", OWN_PARAMETERS) + ")");
     }
 
     /** Without the key. */

@@ -3,7 +3,6 @@ package dev.inlay.component.anthropic;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inlay.conversation.internal.service.JsonObjects;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,16 +34,15 @@ final class OutputSchema {
         schema.forEach((name, value) -> {
             String keyword = name.toString();
             switch (keyword) {
-                case "items", "allOf" -> kept.put(keyword, adaptedPart(value));
+                case "items", "allOf", "properties", "$defs", "definitions" -> kept.put(keyword, value);
                 case "anyOf", "oneOf" -> {
                     // A union must stand alone.
                     if (schema.containsKey("type") || schema.containsKey("properties") || kept.containsKey("anyOf")) {
                         described.put(keyword, value);
                     } else {
-                        kept.put("anyOf", adaptedPart(value));
+                        kept.put("anyOf", value);
                     }
                 }
-                case "properties", "$defs", "definitions" -> kept.put(keyword, adaptedByName(value));
                 case "$schema", "$id", "$comment" -> {}
                 default -> (isEnforced(keyword, value) ? kept : described).put(keyword, value);
             }
@@ -53,7 +51,7 @@ final class OutputSchema {
             String rules = "Also: " + JsonNodeFactory.instance.pojoNode(described);
             kept.merge("description", rules, (given, added) -> given + "\n" + added);
         }
-        return kept;
+        return JsonObjects.withSubschemas(kept, OutputSchema::adapted);
     }
 
     private static boolean isEnforced(String keyword, Object value) {
@@ -64,21 +62,5 @@ final class OutputSchema {
             case "minItems" -> value instanceof Number least && least.doubleValue() <= 1;
             default -> PLAIN_KEYWORDS.contains(keyword);
         };
-    }
-
-    private static Object adaptedPart(Object part) {
-        if (part instanceof List<?> parts) {
-            return parts.stream().map(OutputSchema::adaptedPart).toList();
-        }
-        return part instanceof Map<?, ?> schema ? adapted(schema) : part;
-    }
-
-    private static Object adaptedByName(Object schemas) {
-        if (!(schemas instanceof Map<?, ?> named)) {
-            return schemas;
-        }
-        Map<Object, Object> parts = new LinkedHashMap<>();
-        named.forEach((name, part) -> parts.put(name, adaptedPart(part)));
-        return parts;
     }
 }

@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -36,10 +35,6 @@ final class ChatModel implements LanguageModel {
 
     /** What a rejection contains that refers to the Responses API. It is remembered like a parameter that the model refuses. */
     private static final String NEEDS_RESPONSES = "v1/responses";
-
-    /** How the services reject a model that they do not have. */
-    private static final Pattern UNKNOWN_MODEL =
-            Pattern.compile("(?i)status 4(04|10)|model[ _]not[ _]|invalid[ _]model|supported API model");
 
     private final ChatSettings settings;
     private final ModelService service;
@@ -92,7 +87,11 @@ final class ChatModel implements LanguageModel {
         }
         return (request.tools().isEmpty() ? withoutTools : withTools)
                 .send(optional, omitted -> service.call(request, exchange -> send(request, omitted, exchange)))
-                .onErrorMap(RejectedPromptException.class, this::withAdviceOnDefault);
+                .onErrorMap(
+                        RejectedPromptException.class,
+                        rejection -> hasDefaultOfService()
+                                ? ModelService.withAdviceOnDefault(rejection, settings.model())
+                                : rejection);
     }
 
     private CompletableFuture<ConversationResponse> send(
@@ -122,20 +121,14 @@ final class ChatModel implements LanguageModel {
         }
     }
 
-    private ConversationResponse answer(Optional<Generation> generation, String api) {
-        return generation
-                .orElseThrow(() -> service.unreadable("OpenAI's " + api + " API"))
+    private ConversationResponse answer(Optional<ModelOutput> output, String api) {
+        return output.orElseThrow(() -> service.unreadable("OpenAI's " + api + " API"))
                 .response(settings.model());
     }
 
-    private RejectedPromptException withAdviceOnDefault(RejectedPromptException rejection) {
-        String message = String.valueOf(rejection.getMessage());
-        return settings.model().equals(settings.provider().defaultModel)
-                        && settings.provider() != Provider.OLLAMA
-                        && UNKNOWN_MODEL.matcher(message).find()
-                ? new RejectedPromptException(message + "; the service may have retired the default model "
-                        + settings.model() + " (cure: set the field model to a current one)")
-                : rejection;
+    /** Ollama's default is not retired, but only missing. */
+    private boolean hasDefaultOfService() {
+        return settings.model().equals(settings.provider().defaultModel) && settings.provider() != Provider.OLLAMA;
     }
 
     @Override

@@ -14,7 +14,7 @@ final class ChatResponses {
     private ChatResponses() {}
 
     /** Empty if the response has no answer. */
-    static Optional<Generation> read(JsonNode response) {
+    static Optional<ModelOutput> read(JsonNode response) {
         JsonNode choice = response.at("/choices/0");
         if (!choice.isObject()) {
             return Optional.empty();
@@ -26,7 +26,7 @@ final class ChatResponses {
             calls.add(
                     new ToolCall(text(call.path("id")), text(call.at("/function/name")), json.isBlank() ? "{}" : json));
         }
-        return Optional.of(new Generation(
+        return Optional.of(new ModelOutput(
                 text(choice.at("/message/content")),
                 text(choice.at("/message/refusal")),
                 calls,

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
-import dev.inlay.conversation.RejectedPromptException;
-import dev.inlay.conversation.internal.service.JsonObjects;
 import dev.inlay.conversation.internal.service.ModelSettings;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -53,22 +51,7 @@ record ChatSettings(
                 provider == Provider.AZURE ? ModelSettings.field(metadata, "apiVersion") : null,
                 provider == Provider.OPENAI ? ModelSettings.variable("OPENAI_ORGANIZATION") : null,
                 maxTokens(provider, metadata),
-                extraParameters(metadata));
-    }
-
-    private static Map<String, Object> extraParameters(ComponentMetadata metadata) {
-        String text = Objects.requireNonNullElse(ModelSettings.field(metadata, "extraParameters"), "{}");
-        try {
-            Map<String, Object> parameters = JsonObjects.parse(text, "extraParameters");
-            if (OWN_PARAMETERS.stream().noneMatch(parameters::containsKey)) {
-                return parameters;
-            }
-        } catch (RejectedPromptException e) {
-            throw new InvalidComponentException(
-                    "extraParameters is not a JSON object (expected: such as {\"reasoning_effort\": \"low\"})");
-        }
-        throw new InvalidComponentException("extraParameters has a parameter that Inlay sets (expected: none of "
-                + String.join(", ", OWN_PARAMETERS) + ")");
+                ModelSettings.extraParameters(metadata, OWN_PARAMETERS));
     }
 
     /** Only DeepSeek refuses an invalid limit. Releases accepted any text for the other types, so their manifests must still start. */

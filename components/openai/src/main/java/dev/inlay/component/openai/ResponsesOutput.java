@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
+import dev.inlay.conversation.internal.service.CutOffCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ final class ResponsesOutput {
     private ResponsesOutput() {}
 
     /** Empty if the response has no answer. */
-    static Optional<Generation> read(JsonNode response) {
+    static Optional<ModelOutput> read(JsonNode response) {
         if (!response.path("output").isArray()) {
             return Optional.empty();
         }
@@ -40,7 +41,7 @@ final class ResponsesOutput {
                         arguments.isBlank() ? "{}" : arguments));
             }
         }
-        return Optional.of(new Generation(
+        return Optional.of(new ModelOutput(
                 (text.isEmpty() ? commentary : text).toString(),
                 refusal.toString(),
                 calls,
@@ -54,7 +55,7 @@ final class ResponsesOutput {
             case "incomplete" ->
                 switch (response.at("/incomplete_details/reason").asText()) {
                     case "max_output_tokens" -> ConversationResponse.LENGTH;
-                    case "content_filter" -> "content_filter";
+                    case "content_filter" -> CutOffCalls.FILTERED;
                     default -> "error";
                 };
             default -> "error";

@@ -1,6 +1,5 @@
 package dev.inlay.component.openai;
 
-import com.openai.core.ObjectMappers;
 import dev.inlay.conversation.ConversationMessage;
 import dev.inlay.conversation.ConversationMessage.Role;
 import dev.inlay.conversation.ConversationRequest;
@@ -61,20 +60,12 @@ record ResponsesRequest(ChatSettings settings, ConversationRequest request) {
         Optional.ofNullable(options.temperature(omitted)).ifPresent(value -> body.put("temperature", value));
         Optional.ofNullable(options.maxTokens()).ifPresent(limit -> body.put("max_output_tokens", limit));
         Optional.ofNullable(options.retention(omitted)).ifPresent(time -> body.put(GenerationOptions.RETENTION, time));
-        return ObjectMappers.jsonMapper()
-                .valueToTree(SdkJson.values(body))
-                .toString()
-                .getBytes(StandardCharsets.UTF_8);
+        return JsonObjects.toBytes(body);
     }
 
     /** Sets a property of an object, and keeps the others that the extra parameters have given that object. */
     private static void nest(Map<String, Object> body, String parent, String name, Object value) {
-        Map<Object, Object> object = new LinkedHashMap<>();
-        if (body.get(parent) instanceof Map<?, ?> given) {
-            object.putAll(given);
-        }
-        object.put(name, value);
-        body.put(parent, object);
+        body.put(parent, JsonObjects.with(body.get(parent), name, value));
     }
 
     private static Stream<Map<String, String>> items(ConversationMessage message) {

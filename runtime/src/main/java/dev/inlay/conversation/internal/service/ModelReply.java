@@ -51,7 +51,7 @@ final class ModelReply {
             return !forbidsRetry()
                     && !EXHAUSTED.matcher(new String(body, UTF_8)).find();
         }
-        return status == 408 || status == 409 || status >= 500;
+        return "true".equals(headers.get("x-should-retry")) || status == 408 || status == 409 || status >= 500;
     }
 
     boolean forbidsRetry() {

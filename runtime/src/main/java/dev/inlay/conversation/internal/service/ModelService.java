@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -48,6 +49,10 @@ public final class ModelService {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), MAX_PAUSE, 2);
+
+    /** How the services reject a model that they do not have. */
+    private static final Pattern UNKNOWN_MODEL =
+            Pattern.compile("(?i)status 4(04|10)|model[ _]not[ _]|invalid[ _]model|supported API model");
 
     private final String name;
     private final URI endpoint;
@@ -187,6 +192,15 @@ public final class ModelService {
                 || error instanceof SSLHandshakeException;
         String reason = isHarmless ? ErrorMessages.of(root) : root.getClass().getSimpleName();
         return new TransientFailure(name + " cannot be reached: " + reason, null);
+    }
+
+    /** For the rejection of a request to the default model of a component. */
+    public static RejectedPromptException withAdviceOnDefault(RejectedPromptException rejection, String model) {
+        String message = String.valueOf(rejection.getMessage());
+        return UNKNOWN_MODEL.matcher(message).find()
+                ? new RejectedPromptException(message + "; the service may have retired the default model " + model
+                        + " (cure: set the field model to a current one)")
+                : rejection;
     }
 
     /** The failure for a successful response that has no answer. */

@@ -2,8 +2,11 @@ package dev.inlay.conversation.internal.service;
 
 import dev.inlay.component.ComponentMetadata;
 import dev.inlay.component.InvalidComponentException;
+import dev.inlay.conversation.RejectedPromptException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,22 @@ public final class ModelSettings {
             throw new InvalidComponentException("maxTokens is " + maxTokens + " (expected: 1 or more)");
         }
         return maxTokens == 0 ? null : maxTokens;
+    }
+
+    /** @param own the parameters that come from a request or from another field */
+    public static Map<String, Object> extraParameters(ComponentMetadata metadata, List<String> own) {
+        String text = Objects.requireNonNullElse(field(metadata, "extraParameters"), "{}");
+        try {
+            Map<String, Object> parameters = JsonObjects.parse(text, "extraParameters");
+            if (own.stream().noneMatch(parameters::containsKey)) {
+                return parameters;
+            }
+        } catch (RejectedPromptException e) {
+            throw new InvalidComponentException(
+                    "extraParameters is not a JSON object (expected: such as {\"service_tier\": \"auto\"})");
+        }
+        throw new InvalidComponentException(
+                "extraParameters has a parameter that Inlay sets (expected: none of " + String.join(", ", own) + ")");
     }
 
     /** The URL without a slash at its end. */

@@ -5,6 +5,7 @@ import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
+import dev.inlay.conversation.internal.service.CutOffCalls;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param refusal empty unless the model has declined
  * @param reason why the model has stopped, as Chat Completions say it
  */
-record Generation(
+record ModelOutput(
         String text,
         String refusal,
         List<ToolCall> calls,
         String reason,
         @Nullable TokenUsage usage) {
-
-    private static final String FILTERED = "content_filter";
 
     /** Services report these with the status 200 and a fragment of the answer. */
     private static final Set<String> FAILURES = Set.of("error", "insufficient_system_resource", "abort", "aborted");
@@ -38,7 +37,8 @@ record Generation(
         String finishReason = finishReason();
         return new ConversationResponse(
                 ConversationMessage.assistant(
-                        text + refusal, completeCalls(finishReason).toArray(ToolCall[]::new)),
+                        text + refusal,
+                        CutOffCalls.removeFrom(calls, finishReason).toArray(ToolCall[]::new)),
                 finishReason,
                 model,
                 usage);
@@ -46,7 +46,7 @@ record Generation(
 
     private String finishReason() {
         if (!refusal.isEmpty()) {
-            return FILTERED;
+            return CutOffCalls.FILTERED;
         }
         return switch (reason) {
             // OpenAI itself says stop after a call that the tool choice has forced.
@@ -55,18 +55,5 @@ record Generation(
             case "model_length" -> ConversationResponse.LENGTH;
             default -> reason;
         };
-    }
-
-    /** Some servers close the JSON of a call that was cut off, so valid arguments prove nothing. */
-    private List<ToolCall> completeCalls(String finishReason) {
-        boolean isAtLimit = finishReason.equals(ConversationResponse.LENGTH);
-        if (calls.isEmpty() || !(isAtLimit || finishReason.equals(FILTERED))) {
-            return calls;
-        }
-        if (calls.size() == 1 && isAtLimit) {
-            throw new RejectedPromptException(
-                    "the limit of tokens has cut off the model's call of a tool (cure: raise maxTokens)");
-        }
-        return calls.subList(0, calls.size() - 1);
     }
 }

@@ -53,7 +53,8 @@ public final class DeferredHttpClient {
                     .build();
             HttpClient client = InterimResponseFilter.addTo(HttpClient.create(connections))
                     .followRedirect(false)
-                    .httpResponseDecoder(decoder -> decoder.maxHeaderSize(PoolLimits.MAX_HEADER_BYTES));
+                    .httpResponseDecoder(decoder ->
+                            decoder.maxHeaderSize(PoolLimits.MAX_HEADER_BYTES).allowDuplicateContentLengths(true));
             created = new Pool(connections, settings.apply(client));
             pool = created;
         }

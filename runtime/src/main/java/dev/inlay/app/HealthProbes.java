@@ -1,6 +1,7 @@
 package dev.inlay.app;
 
 import com.google.protobuf.Empty;
+import dev.inlay.app.internal.AppRoute;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.protocol.internal.api.AppCallbackHealthCheckGrpc;
 import dev.inlay.protocol.internal.api.DaprAppCallbackProtos.HealthCheckResponse;
@@ -19,7 +20,7 @@ final class HealthProbes {
 
     /** Requests a path by {@code GET}. Any 2xx status means healthy. */
     static Mono<Void> http(AppChannel application, String path) {
-        InvokeRequest request = new InvokeRequest("", "GET", path);
+        InvokeRequest request = AppRoute.request("", "GET", path);
         return application
                 .invoke(request)
                 .onErrorMap(error -> new ProbeFailedException("Network error: " + error.getMessage()))

@@ -15,6 +15,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -318,11 +319,29 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements InboundB
         }
     }
 
+    /**
+     * Accepts what RFC 9110 and 9112 allow a recipient: one length twice, a length beside chunks, and lines that end without CR. No proxy
+     * is between this client and the application, so nobody else reads these bytes in another way.
+     */
+    private static HttpDecoderConfig decoderSettings() {
+        HttpDecoderConfig settings = new HttpDecoderConfig()
+                .setMaxInitialLineLength(MAX_STATUS_LINE)
+                .setMaxHeaderSize(PoolLimits.MAX_HEADER_BYTES)
+                .setMaxChunkSize(InboundBody.WINDOW)
+                .setAllowDuplicateContentLengths(true);
+        try {
+            return settings.setStrictLineParsing(false).setUseRfc9112TransferEncoding(false);
+        } catch (NoSuchMethodError olderNetty) {
+            // It lacks the check together with its setting.
+            return settings;
+        }
+    }
+
     /** Accepts no byte between calls. */
     private final class Decoder extends HttpResponseDecoder {
 
         Decoder() {
-            super(MAX_STATUS_LINE, PoolLimits.MAX_HEADER_BYTES, InboundBody.WINDOW);
+            super(decoderSettings());
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.inlay.binding;
 
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.BindingCallbacks;
+import dev.inlay.app.internal.AppRoute;
 import dev.inlay.binding.internal.BindingRegistry;
 import dev.inlay.binding.internal.Directions;
 import dev.inlay.block.BlockContext;
@@ -15,7 +16,6 @@ import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import dev.inlay.message.MethodPath;
 import dev.inlay.telemetry.TraceHeaders;
 import dev.inlay.time.Durations;
 import dev.inlay.time.internal.ApplicationCode;
@@ -104,7 +104,7 @@ record BindingReceivers(
     }
 
     private InvokeRequest request(String verb, String route) {
-        return new InvokeRequest(context.app().appId(), verb, MethodPath.inRequestLine(route));
+        return AppRoute.request(context.app().appId(), verb, route);
     }
 
     private Receiver byHttp(AppChannel application, String route, boolean dropsUnreadable) {

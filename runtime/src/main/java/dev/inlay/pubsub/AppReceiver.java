@@ -2,6 +2,7 @@ package dev.inlay.pubsub;
 
 import dev.inlay.app.AppChannel;
 import dev.inlay.app.TopicCallbacks;
+import dev.inlay.app.internal.AppRoute;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.internal.RejectedEventException;
 import dev.inlay.codec.CodecException;
@@ -9,7 +10,6 @@ import dev.inlay.codec.TypeRef;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.json.AppJson;
-import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
@@ -111,9 +111,10 @@ final class AppReceiver implements EventReceiver {
             byte[] body,
             Function<byte[], T> reader,
             T ifNotFound) {
-        String method = path.startsWith("/") ? path.substring(1) : path;
         return application
-                .invoke(new InvokeRequest(context.app().appId(), "POST", method, "", headers, MessageBody.of(body)))
+                .invoke(AppRoute.request(context.app().appId(), "POST", path)
+                        .withHeaders(headers)
+                        .withBody(MessageBody.of(body)))
                 .flatMap(response -> read(response, path, reader, ifNotFound));
     }
 

@@ -12,6 +12,7 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -358,6 +359,12 @@ final class Subscriptions implements TopicRegistry {
             return Mono.just(List.of());
         }
         return response.body().toBytes(MAX_DOCUMENT).map(bytes -> {
+            // Some applications report an unknown path or a missing login with status 200 and an object.
+            if (new String(bytes, StandardCharsets.UTF_8).stripLeading().startsWith("{")) {
+                LOG.info(
+                        "The application lists no subscriptions: GET /dapr/subscribe responded with a JSON object, not an array");
+                return List.of();
+            }
             List<Object> document = AppJson.decode(bytes, DOCUMENT.type());
             return document == null ? List.of() : read(document, true);
         });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.inlay.app.internal.AppRoute;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
@@ -108,6 +109,44 @@ class Http1ClientTests {
             CompletableFuture<InvokeResponse> second = send(POST);
             answer(socket, OK);
             assertThat(text(second)).isEqualTo("ok");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HTTP/1.1 200 OK\r\nContent-Length: 5\r\nContent-Length: 5\r\n\r\nhello",
+                "HTTP/1.1 200 OK\r\nContent-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n0\r\n\r\n",
+                "HTTP/1.1 200 OK\nContent-Length: 5\n\nhello"
+            })
+    void anIrregularResponseWithOneMeaningIsAccepted(String response) throws IOException {
+        CompletableFuture<InvokeResponse> call = send(POST);
+        try (Socket socket = accept()) {
+            answer(socket, response);
+            assertThat(text(call)).isEqualTo("hello");
+        }
+    }
+
+    @Test
+    void twoDifferentLengthsFailTheCall() throws IOException {
+        CompletableFuture<InvokeResponse> call = send(POST);
+        try (Socket socket = accept()) {
+            answer(socket, "HTTP/1.1 200 OK\r\nContent-Length: 2\r\nContent-Length: 5\r\n\r\nhello");
+            assertThat(call).failsWithin(LIMIT).withThrowableThat().withMessageContaining("Content-Length");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/reports?period=day&a=%2F, /reports?period=day&a=%2F",
+        "my reports?q=ü x, /my%20reports?q=%C3%BC%20x",
+        "a%3Fb, /a%3Fb"
+    })
+    void aRouteKeepsItsQuery(String route, String target) throws IOException {
+        CompletableFuture<InvokeResponse> call = send(AppRoute.request("app", "POST", route));
+        try (Socket socket = accept()) {
+            assertThat(answer(socket, OK)).startsWith("POST " + target + " HTTP/1.1");
+            assertThat(text(call)).isEqualTo("ok");
         }
     }
 

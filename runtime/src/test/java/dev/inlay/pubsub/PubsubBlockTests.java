@@ -167,6 +167,16 @@ class PubsubBlockTests extends PubsubFixture {
     }
 
     @Test
+    void an_error_object_with_status_200_instead_of_a_list_is_no_error() throws IOException {
+        responses.put("dapr/subscribe", "{\"code\":401}");
+        try (LogLines lines = new LogLines(Subscriptions.class)) {
+            start("", SUBSCRIPTION);
+            assertThat(lines.at(Level.ERROR)).isEmpty();
+        }
+        assertThat(messages.currentSubscriberCount()).isOne();
+    }
+
+    @Test
     void an_invalid_list_of_subscriptions_is_not_requested_again() throws IOException {
         responses.put("dapr/subscribe", "[");
         start("", SUBSCRIPTION);

@@ -203,6 +203,17 @@ class PostgresBindingKitTests extends OutputBindingKit {
     }
 
     @Test
+    void bytes_are_base64_also_if_the_server_escapes_them() {
+        OutputBinding binding = open(manifest());
+
+        assertThat(query(
+                        binding,
+                        "select set_config('bytea_output', 'escape', true), $1::text::bytea, array[$1::text::bytea]",
+                        "[\"\\\\x5c7800ff61\"]"))
+                .isEqualTo("[[\"escape\",\"XHgA/2E=\",[\"XHgA/2E=\"]]]");
+    }
+
+    @Test
     void daprd_converts_them_in_the_same_way(@TempDir Path folder) throws IOException {
         try (Daprd daprd = Daprd.withAppId("app")
                 .environment("TZ", "UTC")

@@ -343,6 +343,9 @@ class PostgresStateStoreTests extends StateTablesTestBase {
                 .isInstanceOfSatisfying(BulkStateException.class, bulk -> assertThat(bulk.failures())
                         .containsOnlyKeys("zero\0", "value"));
         assertThat(column("select key || value::text from state")).containsExactly("a2");
+        assertThat(Calls.failureOf(store.bulk(List.of(set("cut", "\"\\ud83d\"")))))
+                .hasMessageContaining("half of a surrogate pair")
+                .hasMessageNotContaining("U+0000");
     }
 
     @Test

@@ -130,6 +130,11 @@ public final class DatabaseException extends InlayException implements Permanent
         return code.startsWith("22") || code.startsWith("54");
     }
 
+    /** Whether a text is no value of its type. For valid JSON, only an unpaired surrogate causes that. */
+    boolean isInvalidText() {
+        return code.equals("22P02");
+    }
+
     @Override
     public boolean isRetryable() {
         return isUnavailable();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inlay.codec.JsonText;
 import dev.inlay.component.postgres.internal.JdbcDriver;
+import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -117,10 +118,21 @@ final class JsonValues {
     }
 
     private static String bytes(String text) {
-        return string(
-                text.startsWith("\\x")
-                        ? Base64.getEncoder().encodeToString(HexFormat.of().parseHex(text, 2, text.length()))
-                        : text);
+        byte[] bytes = text.startsWith("\\x") ? HexFormat.of().parseHex(text, 2, text.length()) : unescaped(text);
+        return string(Base64.getEncoder().encodeToString(bytes));
+    }
+
+    /** With {@code bytea_output=escape}, a backslash precedes another one, or three octal digits. */
+    private static byte[] unescaped(String text) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        int index = 0;
+        while (index < text.length()) {
+            char c = text.charAt(index);
+            boolean isOctal = c == '\\' && text.charAt(index + 1) != '\\';
+            bytes.write(isOctal ? Integer.parseInt(text, index + 1, index + 4, 8) : c);
+            index += isOctal ? 4 : c == '\\' ? 2 : 1;
+        }
+        return bytes.toByteArray();
     }
 
     /** Go writes an array of 16 bytes as numbers. */

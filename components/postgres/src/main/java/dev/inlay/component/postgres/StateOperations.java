@@ -240,11 +240,12 @@ abstract class StateOperations implements StateStore {
             return new StateStoreUnavailableException(code, message, failure);
         }
         return new StateStoreException(
-                code,
-                failure.isAboutData()
-                        ? message
-                                + " (expected: a key of at most 2,600 bytes without U+0000, and in v1 JSON without it)"
-                        : message,
-                failure);
+                code, failure.isAboutData() ? message + " (expected: " + expectation(failure) + ")" : message, failure);
+    }
+
+    private static String expectation(DatabaseException refusal) {
+        return refusal.isInvalidText()
+                ? "in v1, JSON without half of a surrogate pair, as of an emoji that was cut; v2 accepts any value"
+                : "a key of at most 2,600 bytes without U+0000, and in v1 JSON without it";
     }
 }

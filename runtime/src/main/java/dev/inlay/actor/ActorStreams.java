@@ -2,6 +2,8 @@ package dev.inlay.actor;
 
 import dev.inlay.actor.internal.Repetitions;
 import dev.inlay.actor.internal.RuntimeHost;
+import dev.inlay.error.ActorError;
+import dev.inlay.error.InlayException;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
@@ -46,6 +48,13 @@ final class ActorStreams {
                 locations(actor).mapNotNull(location -> location.orElse(null)).flatMap(location -> repeated(
                                 open(location, actor, request))
                         .takeUntilOther(awaitMove(actor, location))));
+    }
+
+    Flux<InvokeResponse> once(ActorKey actor, Supplier<InvokeRequest> request) {
+        return locations(actor)
+                .next()
+                .flatMapMany(location -> open(
+                        location.orElseThrow(() -> InlayException.of(ActorError.NO_ADDRESS, actor)), actor, request));
     }
 
     private Mono<?> awaitMove(ActorKey actor, ActorLocation from) {

@@ -45,6 +45,11 @@ record ReservedActors(
         return router.streams().follow(actor, () -> withCaller(request.get()));
     }
 
+    @Override
+    public Flux<InvokeResponse> stream(ActorKey actor, Supplier<InvokeRequest> request) {
+        return router.streams().once(actor, () -> withCaller(request.get()));
+    }
+
     private InvokeRequest withCaller(InvokeRequest request) {
         return request.withHeaders(CallerHeaders.withCaller(request.headers(), self));
     }

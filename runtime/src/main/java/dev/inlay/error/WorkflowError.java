@@ -129,10 +129,11 @@ public enum WorkflowError implements ErrorCode {
      */
     PURGE("ERR_PURGE_WORKFLOW", Category.WORKFLOW, 500, GrpcStatus.INTERNAL, "error purging workflow %s: %s"),
     /**
-     * The call names another application or namespace, and has had no effect.
+     * The call names an application or a namespace that it cannot reach, and has had no effect.
      *
-     * <p>Send the call to the API of the application that runs the workflow, or invoke a method of that application that makes the call.
-     * For a workflow of your own application, leave out the app id.
+     * <p>An app id has only letters, digits, {@code -} and {@code _}, and its application must be in the caller's namespace. Searches and
+     * the routes below {@code v1.0-alpha1/workflows} that only Inlay has are for the own application: send such a call to the API of the
+     * application that runs the workflow.
      */
     APP_ID_INVALID(
             "ERR_WORKFLOW_APP_ID_INVALID",

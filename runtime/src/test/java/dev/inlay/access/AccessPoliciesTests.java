@@ -54,6 +54,8 @@ class AccessPoliciesTests {
         "shop, /stock, DELETE, false",
         "stock, items, GET, true",
         "stock, items, POST, false",
+        "stock, *, GET, false",
+        "stock, it*, GET, false",
         "stock, /other, GET, false",
         "nobody, /anything, GET, false"
     })

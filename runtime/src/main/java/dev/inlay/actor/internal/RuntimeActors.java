@@ -26,6 +26,9 @@ public interface RuntimeActors {
      */
     Flux<InvokeResponse> follow(ActorKey actor, Supplier<InvokeRequest> request);
 
+    /** The responses to one such call, from the instance that has the actor now. Fails if no instance hosts its type. */
+    Flux<InvokeResponse> stream(ActorKey actor, Supplier<InvokeRequest> request);
+
     /** Whether any instance hosts the type of an actor. Waits while that is not known. */
     Mono<Boolean> hasHost(ActorKey actor);
 

@@ -32,10 +32,12 @@ import dev.inlay.protocol.internal.workflow.TaskHubSidecarServiceGrpc;
 import dev.inlay.protocol.internal.workflow.TerminateRequest;
 import dev.inlay.protocol.internal.workflow.TerminateResponse;
 import dev.inlay.protocol.internal.workflow.WorkItem;
+import dev.inlay.protocol.internal.workflow.WorkerCapability;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowState;
 import dev.inlay.workflow.internal.LazyWorkflows;
+import dev.inlay.workflow.internal.WorkflowOperations;
 import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.WorkflowException;
@@ -86,29 +88,36 @@ final class TaskHubService {
         return block.engine().client();
     }
 
+    /** Those of the application that the request names. */
+    private WorkflowOperations workflowsOf(Message request) {
+        String appId = WorkflowTargets.appIdOf(self, request);
+        return workflows().of(appId);
+    }
+
     private void addClientMethods() {
-        add(TaskHubSidecarServiceGrpc.getStartInstanceMethod(), request -> workflows()
+        add(TaskHubSidecarServiceGrpc.getStartInstanceMethod(), request -> workflowsOf(request)
                 .start(request)
-                .delayUntil(id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitOwnStart(id))
+                .delayUntil(id -> request.hasScheduledStartTimestamp() ? Mono.empty() : awaitOwnStart(request, id))
                 .map(id -> CreateInstanceResponse.newBuilder().setInstanceId(id).build()));
         add(
                 TaskHubSidecarServiceGrpc.getGetInstanceMethod(),
-                request -> describe(request, workflows().status(request.getInstanceId())));
+                request -> describe(request, workflowsOf(request).status(request.getInstanceId())));
         add(
                 TaskHubSidecarServiceGrpc.getWaitForInstanceStartMethod(),
-                request -> describe(request, awaitStart(request.getInstanceId())));
+                request -> describe(
+                        request, workflowsOf(request).await(request.getInstanceId(), TaskHubService::hasStarted)));
         add(
                 TaskHubSidecarServiceGrpc.getWaitForInstanceCompletionMethod(),
-                request -> describe(request, workflows().await(request.getInstanceId(), Workflows::hasEnded)));
+                request -> describe(request, workflowsOf(request).await(request.getInstanceId(), Workflows::hasEnded)));
         add(TaskHubSidecarServiceGrpc.getRaiseEventMethod(), this::raise);
         add(TaskHubSidecarServiceGrpc.getTerminateInstanceMethod(), this::terminate);
         add(TaskHubSidecarServiceGrpc.getSuspendInstanceMethod(), this::suspend);
         add(TaskHubSidecarServiceGrpc.getResumeInstanceMethod(), this::resume);
         add(TaskHubSidecarServiceGrpc.getPurgeInstancesMethod(), this::purge);
         add(TaskHubSidecarServiceGrpc.getListInstanceIDsMethod(), this::listIds);
-        add(TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(), request -> workflows()
+        add(TaskHubSidecarServiceGrpc.getRerunWorkflowFromEventMethod(), request -> workflowsOf(request)
                 .rerun(request)
-                .delayUntil(this::awaitOwnStart)
+                .delayUntil(id -> awaitOwnStart(request, id))
                 .map(id -> RerunWorkflowFromEventResponse.newBuilder()
                         .setNewInstanceID(id)
                         .build()));
@@ -136,25 +145,30 @@ final class TaskHubService {
         watchSize(TaskHubSidecarServiceGrpc.getCompleteActivityTaskMethod(), (beginning, size) -> block.engine()
                 .workers()
                 .refused(beginning.instanceId(), beginning.taskId(), size, maxSize));
-        // At a shutdown the stream ends with OK, unlike in daprd: the SDK for JavaScript reconnects only then.
-        Flux<byte[]> items = Flux.defer(() -> block.engine().workers().connect())
+        methods.put(
+                TaskHubSidecarServiceGrpc.getGetWorkItemsMethod().getFullMethodName(),
+                ServerCalls.asyncServerStreamingCall(
+                        (request, worker) -> ResponseStream.send(workItems(request), worker, handlers.errors())));
+    }
+
+    /** At a shutdown the stream ends with OK, unlike in daprd: the SDK for JavaScript reconnects only then. */
+    private Flux<byte[]> workItems(byte[] request) {
+        return Flux.defer(() -> block.engine()
+                        .workers()
+                        .connect(TaskHubSidecarServiceGrpc.getGetWorkItemsMethod()
+                                .parseRequest(new ByteArrayInputStream(request))
+                                .getCapabilitiesList()
+                                .toArray(WorkerCapability[]::new)))
                 .map(WorkItem::toByteArray)
                 .onErrorMap(WorkflowException.class, TaskHubService::statusOf)
                 .onErrorMap(InlayException.class, error -> Status.UNAVAILABLE
                         .withDescription("unable to establish work item stream at this time: " + error.getMessage())
                         .asRuntimeException());
-        methods.put(
-                TaskHubSidecarServiceGrpc.getGetWorkItemsMethod().getFullMethodName(),
-                ServerCalls.asyncServerStreamingCall(
-                        (request, worker) -> ResponseStream.send(items, worker, handlers.errors())));
     }
 
     private <Q extends Message, A extends Message> void add(MethodDescriptor<Q, A> method, Function<Q, Mono<A>> call) {
-        methods.put(method.getFullMethodName(), handlers.of((byte[] request) -> Mono.defer(() -> {
-                    Q parsed = method.parseRequest(new ByteArrayInputStream(request));
-                    WorkflowTargets.requireOwn(self, parsed);
-                    return call.apply(parsed);
-                })
+        methods.put(method.getFullMethodName(), handlers.of((byte[] request) -> Mono.defer(
+                        () -> call.apply(method.parseRequest(new ByteArrayInputStream(request))))
                 .map(Message::toByteArray)
                 .onErrorMap(error -> Refusal.of(error) != null, TaskHubService::statusOf)));
     }
@@ -181,21 +195,23 @@ final class TaskHubService {
                     case EXISTS -> Status.ALREADY_EXISTS;
                     case NOT_COMPLETED, ENDED, STALLED -> Status.FAILED_PRECONDITION;
                     case INBOX_FULL -> Status.RESOURCE_EXHAUSTED;
-                    case INVALID -> Status.INVALID_ARGUMENT;
+                    case INVALID ->
+                        WorkflowOperations.isDenial(error) ? Status.PERMISSION_DENIED : Status.INVALID_ARGUMENT;
                     case RETRY -> Status.UNAVAILABLE;
                 };
         return status.withDescription(Refusal.messageOf(error)).asRuntimeException();
     }
 
-    private Mono<WorkflowMetadata> awaitStart(String instanceId) {
-        return workflows().await(instanceId, TaskHubService::hasStarted);
-    }
-
-    /** For a workflow that the call has created. With a short retention it can be gone before a poll sees it. */
-    private Mono<Void> awaitOwnStart(String instanceId) {
-        return workflows()
-                .awaitUnlessPurged(instanceId, TaskHubService::hasStarted)
-                .then();
+    /**
+     * For a workflow that the call has created. With a short retention it can be gone before a poll sees it. The policy of another
+     * application may allow only the start, and would log a denial for each wait.
+     */
+    private Mono<Void> awaitOwnStart(Message request, String instanceId) {
+        return WorkflowTargets.appIdOf(self, request).isEmpty()
+                ? workflows()
+                        .awaitUnlessPurged(instanceId, TaskHubService::hasStarted)
+                        .then()
+                : Mono.empty();
     }
 
     private static boolean hasStarted(WorkflowMetadata status) {
@@ -207,7 +223,7 @@ final class TaskHubService {
         if (request.hasInput()) {
             event.setInput(request.getInput());
         }
-        return workflows()
+        return workflowsOf(request)
                 .raise(request.getInstanceId(), event.build())
                 .thenReturn(RaiseEventResponse.getDefaultInstance());
     }
@@ -218,9 +234,9 @@ final class TaskHubService {
         if (request.hasOutput()) {
             event.setInput(request.getOutput());
         }
-        return workflows()
+        return workflowsOf(request)
                 .terminate(request.getInstanceId(), event.build())
-                .then(workflows().awaitUnlessPurged(request.getInstanceId(), Workflows::hasEnded))
+                .then(workflowsOf(request).awaitUnlessPurged(request.getInstanceId(), Workflows::hasEnded))
                 .thenReturn(TerminateResponse.getDefaultInstance());
     }
 
@@ -229,9 +245,9 @@ final class TaskHubService {
         if (!request.getReason().getValue().isEmpty()) {
             event.setInput(request.getReason());
         }
-        return workflows()
+        return workflowsOf(request)
                 .suspend(request.getInstanceId(), event.build())
-                .then(awaitStatus(request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_SUSPENDED))
+                .then(awaitStatus(request, request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_SUSPENDED))
                 .thenReturn(SuspendResponse.getDefaultInstance());
     }
 
@@ -240,14 +256,14 @@ final class TaskHubService {
         if (!request.getReason().getValue().isEmpty()) {
             event.setInput(request.getReason());
         }
-        return workflows()
+        return workflowsOf(request)
                 .resume(request.getInstanceId(), event.build())
-                .then(awaitStatus(request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING))
+                .then(awaitStatus(request, request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING))
                 .thenReturn(ResumeResponse.getDefaultInstance());
     }
 
-    private Mono<Void> awaitStatus(String instanceId, OrchestrationStatus wanted) {
-        return workflows()
+    private Mono<Void> awaitStatus(Message request, String instanceId, OrchestrationStatus wanted) {
+        return workflowsOf(request)
                 .awaitUnlessPurged(
                         instanceId, status -> status.getRuntimeStatus() == wanted || Workflows.hasEnded(status))
                 .then();
@@ -259,7 +275,7 @@ final class TaskHubService {
                     .withDescription("a purge by a filter is not supported, as in Dapr (cure: purge each instance id)")
                     .asRuntimeException());
         }
-        return workflows()
+        return workflowsOf(request)
                 .purge(request.getInstanceId(), request.getRecursive(), request.getForce())
                 .map(count -> PurgeInstancesResponse.newBuilder()
                         .setDeletedInstanceCount(count)

@@ -19,7 +19,7 @@ import dev.inlay.protocol.internal.api.DaprWorkflowProtos.StartWorkflowResponse;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import reactor.core.publisher.Mono;
 
 /** The methods of the service {@code Dapr} for workflows. Workflow SDKs use {@link TaskHubService} instead. */
@@ -46,38 +46,43 @@ final class WorkflowMethods implements GrpcBlock {
                 handlers,
                 DaprGrpc.getStartWorkflowAlpha1Method(),
                 DaprGrpc.getStartWorkflowBeta1Method(),
-                this::start);
-        add(methods, handlers, DaprGrpc.getGetWorkflowAlpha1Method(), DaprGrpc.getGetWorkflowBeta1Method(), this::get);
+                WorkflowMethods::start);
+        add(
+                methods,
+                handlers,
+                DaprGrpc.getGetWorkflowAlpha1Method(),
+                DaprGrpc.getGetWorkflowBeta1Method(),
+                WorkflowMethods::get);
         add(
                 methods,
                 handlers,
                 DaprGrpc.getPurgeWorkflowAlpha1Method(),
                 DaprGrpc.getPurgeWorkflowBeta1Method(),
-                request -> done(WorkflowCalls.purge(block, request.getInstanceId())));
+                (calls, request) -> done(calls.purge(request.getInstanceId())));
         add(
                 methods,
                 handlers,
                 DaprGrpc.getTerminateWorkflowAlpha1Method(),
                 DaprGrpc.getTerminateWorkflowBeta1Method(),
-                request -> done(WorkflowCalls.terminate(block, request.getInstanceId())));
+                (calls, request) -> done(calls.terminate(request.getInstanceId())));
         add(
                 methods,
                 handlers,
                 DaprGrpc.getPauseWorkflowAlpha1Method(),
                 DaprGrpc.getPauseWorkflowBeta1Method(),
-                request -> done(WorkflowCalls.pause(block, request.getInstanceId())));
+                (calls, request) -> done(calls.pause(request.getInstanceId())));
         add(
                 methods,
                 handlers,
                 DaprGrpc.getResumeWorkflowAlpha1Method(),
                 DaprGrpc.getResumeWorkflowBeta1Method(),
-                request -> done(WorkflowCalls.resume(block, request.getInstanceId())));
+                (calls, request) -> done(calls.resume(request.getInstanceId())));
         add(
                 methods,
                 handlers,
                 DaprGrpc.getRaiseEventWorkflowAlpha1Method(),
                 DaprGrpc.getRaiseEventWorkflowBeta1Method(),
-                this::raise);
+                WorkflowMethods::raise);
     }
 
     private <Q extends Message, A> void add(
@@ -85,35 +90,28 @@ final class WorkflowMethods implements GrpcBlock {
             UnaryHandlers handlers,
             MethodDescriptor<Q, A> alpha,
             MethodDescriptor<Q, A> beta,
-            Function<Q, Mono<A>> call) {
-        ServerCallHandler<Q, A> handler = handlers.of(request -> {
-            WorkflowTargets.requireOwn(self, request);
-            return call.apply(request);
-        });
+            BiFunction<WorkflowCalls, Q, Mono<A>> call) {
+        ServerCallHandler<Q, A> handler = handlers.of(
+                request -> call.apply(new WorkflowCalls(block, WorkflowTargets.appIdOf(self, request)), request));
         methods.add(ALPHA, alpha, handler).add(BETA, beta, handler);
     }
 
-    private Mono<StartWorkflowResponse> start(StartWorkflowRequest request) {
-        return WorkflowCalls.start(
-                        block,
-                        request.getWorkflowName(),
-                        request.getInstanceId(),
-                        request.getInput(),
-                        request.getOptionsMap())
+    private static Mono<StartWorkflowResponse> start(WorkflowCalls calls, StartWorkflowRequest request) {
+        return calls.start(
+                        request.getWorkflowName(), request.getInstanceId(), request.getInput(), request.getOptionsMap())
                 .map(id -> StartWorkflowResponse.newBuilder().setInstanceId(id).build());
     }
 
     /** An unknown instance is no error in Dapr: the response has only the id. */
-    private Mono<GetWorkflowResponse> get(GetWorkflowRequest request) {
-        return WorkflowCalls.get(block, request.getInstanceId())
+    private static Mono<GetWorkflowResponse> get(WorkflowCalls calls, GetWorkflowRequest request) {
+        return calls.get(request.getInstanceId())
                 .defaultIfEmpty(GetWorkflowResponse.newBuilder()
                         .setInstanceId(request.getInstanceId())
                         .build());
     }
 
-    private Mono<Empty> raise(RaiseEventWorkflowRequest request) {
-        return done(
-                WorkflowCalls.raise(block, request.getInstanceId(), request.getEventName(), request.getEventData()));
+    private static Mono<Empty> raise(WorkflowCalls calls, RaiseEventWorkflowRequest request) {
+        return done(calls.raise(request.getInstanceId(), request.getEventName(), request.getEventData()));
     }
 
     private static Mono<Empty> done(Mono<Void> change) {

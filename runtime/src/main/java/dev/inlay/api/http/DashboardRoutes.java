@@ -76,6 +76,8 @@ final class DashboardRoutes {
                         runtime.publicRoutes(), runtime.protectedRoutes(), HttpBlocks.routes(backend.app(), blocks))
                 .flatMap(List::stream)
                 .filter(route -> NAMES.contains(route.name()) || (withCommands && COMMAND_NAMES.contains(route.name())))
+                // A viewer of this application must not act on another one with this application's identity.
+                .map(route -> OwnWorkflowsEndpoint.guard(backend.app(), route))
                 .toList();
         this.router = new Router(
                 routes,

@@ -37,7 +37,7 @@ final class HttpBlocks {
         List<Route> routes = new ArrayList<>();
         for (HttpBlock block : blocks) {
             for (Route route : block.routes()) {
-                routes.add(OwnWorkflowsEndpoint.guard(self, route));
+                routes.add(block instanceof WorkflowEndpoints ? route : OwnWorkflowsEndpoint.guard(self, route));
             }
         }
         return routes;

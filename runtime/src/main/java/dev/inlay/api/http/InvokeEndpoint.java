@@ -2,6 +2,7 @@ package dev.inlay.api.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.inlay.api.ApiBackend;
+import dev.inlay.api.internal.MissingFeature;
 import dev.inlay.error.CommonError;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.InvokeError;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import reactor.core.publisher.Mono;
 
 /** Invokes other applications. Handles all requests without a route. */
@@ -25,6 +27,10 @@ final class InvokeEndpoint implements HttpBlock {
     static final String VERSION = "v1.0";
     static final String PATH = "invoke/*";
 
+    /** The routes of Dapr 1.19 that Inlay lacks. */
+    private static final Pattern MISSING_ROUTES = Pattern.compile("v1\\.0-alpha1/(binarystore|search|vector)/");
+
+    private final MissingFeature missing = new MissingFeature("binary stores, search or vector stores");
     private final InvokeClient invoke;
     private final HttpEndpoints endpoints;
 
@@ -45,6 +51,11 @@ final class InvokeEndpoint implements HttpBlock {
     }
 
     Mono<InvokeResponse> answer(InvokeRequest request) {
+        if (!request.headers().contains(InvokeTarget.APP_ID_HEADER)
+                && MISSING_ROUTES.matcher(request.method()).lookingAt()) {
+            request.body().release();
+            throw missing.unimplemented();
+        }
         InvokeTarget target = InvokeTarget.of(request);
         refuseWebSocket(request.headers());
         InvokeRequest call = new InvokeRequest(

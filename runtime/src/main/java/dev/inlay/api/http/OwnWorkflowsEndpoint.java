@@ -6,7 +6,7 @@ import dev.inlay.error.InlayException;
 import dev.inlay.message.InvokeResponse;
 import reactor.core.publisher.Mono;
 
-/** Passes a call on unless its query names another application. */
+/** Passes a call on unless its query names another application, which only Dapr's routes can reach. */
 record OwnWorkflowsEndpoint(AppIdentity self, Endpoint next) implements Endpoint {
 
     static final String APP_ID = "appID";

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import reactor.core.publisher.Mono;
 
 /** Dapr's routes for workflows. The name of the component in their paths has no meaning. */
@@ -48,54 +49,44 @@ final class WorkflowEndpoints implements HttpBlock {
             routes.add(Route.of("GetWorkflow", "GET", instance, this::get));
             routes.add(Route.of("RaiseEventWorkflow", "POST", instance + "/raiseEvent/{eventName}", this::raise));
             routes.add(Route.of("StartWorkflow", "POST", workflow + "{workflowName}/start", this::start));
-            routes.add(Route.of("PauseWorkflow", "POST", instance + "/pause", this::pause));
-            routes.add(Route.of("ResumeWorkflow", "POST", instance + "/resume", this::resume));
-            routes.add(Route.of("TerminateWorkflow", "POST", instance + "/terminate", this::terminate));
-            routes.add(Route.of("PurgeWorkflow", "POST", instance + "/purge", this::purge));
+            routes.add(Route.of("PauseWorkflow", "POST", instance + "/pause", change(WorkflowCalls::pause)));
+            routes.add(Route.of("ResumeWorkflow", "POST", instance + "/resume", change(WorkflowCalls::resume)));
+            routes.add(
+                    Route.of("TerminateWorkflow", "POST", instance + "/terminate", change(WorkflowCalls::terminate)));
+            routes.add(Route.of("PurgeWorkflow", "POST", instance + "/purge", change(WorkflowCalls::purge)));
         }
         return routes;
+    }
+
+    /** @param inBody the app ids that the call has beside those of its query */
+    private WorkflowCalls calls(Call call, List<String> inBody) {
+        List<String> named = new ArrayList<>(QueryString.all(call.request().query(), OwnWorkflowsEndpoint.APP_ID));
+        named.addAll(inBody);
+        return new WorkflowCalls(block, WorkflowTargets.appIdOf(self, named));
     }
 
     private Mono<InvokeResponse> start(Call call) {
         String requestedId = Objects.requireNonNullElse(call.query(ID), "");
         return payload(call)
                 .flatMap(input ->
-                        WorkflowCalls.start(block, call.parameter("workflowName"), requestedId, input, Map.of()))
+                        calls(call, List.of()).start(call.parameter("workflowName"), requestedId, input, Map.of()))
                 .map(id -> Responses.json(ACCEPTED, Json.write(json -> Json.writeStrings(json, Map.of(ID, id)))));
     }
 
     private Mono<InvokeResponse> raise(Call call) {
         return accepted(payload(call)
-                .flatMap(data -> WorkflowCalls.raise(block, call.parameter(ID), call.parameter("eventName"), data)));
+                .flatMap(data -> calls(call, List.of()).raise(call.parameter(ID), call.parameter("eventName"), data)));
     }
 
     private static Mono<ByteString> payload(Call call) {
         return RequestBodies.bytes(call.request(), CommonError.BODY_READ).map(ByteString::copyFrom);
     }
 
-    private Mono<InvokeResponse> pause(Call call) {
-        return change(call, WorkflowCalls.pause(block, call.parameter(ID)));
-    }
-
-    private Mono<InvokeResponse> resume(Call call) {
-        return change(call, WorkflowCalls.resume(block, call.parameter(ID)));
-    }
-
-    private Mono<InvokeResponse> terminate(Call call) {
-        return change(call, WorkflowCalls.terminate(block, call.parameter(ID)));
-    }
-
-    private Mono<InvokeResponse> purge(Call call) {
-        return change(call, WorkflowCalls.purge(block, call.parameter(ID)));
-    }
-
-    private Mono<InvokeResponse> change(Call call, Mono<Void> change) {
-        return accepted(RequestBodies.bytes(call.request(), CommonError.BODY_READ)
+    private Endpoint change(BiFunction<WorkflowCalls, String, Mono<Void>> change) {
+        return call -> accepted(RequestBodies.bytes(call.request(), CommonError.BODY_READ)
                 .doOnNext(RequestBodies::checkObject)
-                .filter(body -> body.length > 0)
-                .flatMapIterable(WorkflowEndpoints::appIds)
-                .doOnNext(appId -> WorkflowTargets.requireOwn(self, appId))
-                .then(change));
+                .flatMap(body ->
+                        change.apply(calls(call, body.length > 0 ? appIds(body) : List.of()), call.parameter(ID))));
     }
 
     /** Dapr reads the body of a change as its gRPC request, which can name an application. */
@@ -120,7 +111,7 @@ final class WorkflowEndpoints implements HttpBlock {
     private Mono<InvokeResponse> get(Call call) {
         call.request().body().release();
         String id = call.parameter(ID);
-        return WorkflowCalls.get(block, id)
+        return Mono.defer(() -> calls(call, List.of()).get(id))
                 .switchIfEmpty(Mono.error(() -> InlayException.of(WorkflowError.INSTANCE_NOT_FOUND, id)))
                 .map(status -> Responses.json(200, Json.write(json -> write(json, status))));
     }

@@ -15,7 +15,7 @@ import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.workflow.internal.LazyWorkflows;
-import dev.inlay.workflow.internal.Workflows;
+import dev.inlay.workflow.internal.WorkflowOperations;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.Refusal;
 import java.nio.charset.StandardCharsets;
@@ -35,17 +35,23 @@ public final class WorkflowCalls {
     private static final int MAX_ID_BYTES = 64;
     private static final String PROPERTY = "dapr.workflow.";
 
-    private WorkflowCalls() {}
+    private final LazyWorkflows block;
+    private final String appId;
+
+    /** @param appId empty for this application */
+    public WorkflowCalls(LazyWorkflows block, String appId) {
+        this.block = block;
+        this.appId = appId;
+    }
 
     /**
      * Returns the instance id.
      *
      * @param instanceId empty for a random one
      */
-    public static Mono<String> start(
-            LazyWorkflows block, String name, String instanceId, ByteString input, Map<String, String> options) {
+    public Mono<String> start(String name, String instanceId, ByteString input, Map<String, String> options) {
         return Mono.defer(() -> {
-            Workflows workflows = block.engine().client();
+            WorkflowOperations workflows = block.engine().client().of(appId);
             checkNewId(instanceId);
             if (name.isEmpty()) {
                 throw InlayException.of(WorkflowError.NAME_MISSING);
@@ -98,10 +104,9 @@ public final class WorkflowCalls {
     }
 
     /** Empty if there is no such workflow. */
-    public static Mono<GetWorkflowResponse> get(LazyWorkflows block, String instanceId) {
-        return call(block, instanceId, WorkflowError.GET, workflows -> workflows.status(instanceId))
-                .flatMap(status -> block.engine()
-                        .stuckReasonOf(status)
+    public Mono<GetWorkflowResponse> get(String instanceId) {
+        return call(instanceId, WorkflowError.GET, workflows -> workflows.status(instanceId))
+                .flatMap(status -> (appId.isEmpty() ? block.engine().stuckReasonOf(status) : Mono.<String>empty())
                         .map(reason -> describe(status).toBuilder()
                                 .putProperties("inlay.workflow.stuck", reason)
                                 .build())
@@ -138,8 +143,8 @@ public final class WorkflowCalls {
         return response.build();
     }
 
-    public static Mono<Void> raise(LazyWorkflows block, String instanceId, String name, ByteString data) {
-        return call(block, instanceId, WorkflowError.RAISE_EVENT, workflows -> {
+    public Mono<Void> raise(String instanceId, String name, ByteString data) {
+        return call(instanceId, WorkflowError.RAISE_EVENT, workflows -> {
             if (name.isEmpty()) {
                 throw InlayException.of(WorkflowError.EVENT_NAME_MISSING);
             }
@@ -151,40 +156,37 @@ public final class WorkflowCalls {
         });
     }
 
-    public static Mono<Void> pause(LazyWorkflows block, String instanceId) {
+    public Mono<Void> pause(String instanceId) {
         return call(
-                block,
                 instanceId,
                 WorkflowError.PAUSE,
                 workflows -> workflows.suspend(instanceId, ExecutionSuspendedEvent.getDefaultInstance()));
     }
 
-    public static Mono<Void> resume(LazyWorkflows block, String instanceId) {
+    public Mono<Void> resume(String instanceId) {
         return call(
-                block,
                 instanceId,
                 WorkflowError.RESUME,
                 workflows -> workflows.resume(instanceId, ExecutionResumedEvent.getDefaultInstance()));
     }
 
     /** Terminates the children, too. */
-    public static Mono<Void> terminate(LazyWorkflows block, String instanceId) {
+    public Mono<Void> terminate(String instanceId) {
         ExecutionTerminatedEvent event =
                 ExecutionTerminatedEvent.newBuilder().setRecurse(true).build();
-        return call(block, instanceId, WorkflowError.TERMINATE, workflows -> workflows.terminate(instanceId, event));
+        return call(instanceId, WorkflowError.TERMINATE, workflows -> workflows.terminate(instanceId, event));
     }
 
     /** Deletes the children, too. */
-    public static Mono<Void> purge(LazyWorkflows block, String instanceId) {
-        return call(block, instanceId, WorkflowError.PURGE, workflows -> workflows.purge(instanceId, true, false))
+    public Mono<Void> purge(String instanceId) {
+        return call(instanceId, WorkflowError.PURGE, workflows -> workflows.purge(instanceId, true, false))
                 .then();
     }
 
     /** @param call what it throws reaches the caller unchanged; the errors of its result get the code */
-    private static <T> Mono<T> call(
-            LazyWorkflows block, String instanceId, WorkflowError code, Function<Workflows, Mono<T>> call) {
+    private <T> Mono<T> call(String instanceId, WorkflowError code, Function<WorkflowOperations, Mono<T>> call) {
         return Mono.defer(() -> {
-            Workflows workflows = block.engine().client();
+            WorkflowOperations workflows = block.engine().client().of(appId);
             if (instanceId.isEmpty()) {
                 throw InlayException.of(WorkflowError.INSTANCE_ID_MISSING);
             }

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.message.RandomIds;
 import dev.inlay.workflow.internal.core.ChildIds;
 import dev.inlay.workflow.internal.core.Refusal;
 
@@ -7,6 +8,10 @@ import dev.inlay.workflow.internal.core.Refusal;
 final class InstanceIds {
 
     private InstanceIds() {}
+
+    static String orRandom(String requested) {
+        return requested.isEmpty() ? RandomIds.uuid() : requested;
+    }
 
     /** @throws WorkflowException if the id is not valid */
     static String check(String id) {

@@ -9,7 +9,6 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Events;
 import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -103,14 +102,7 @@ final class LimitedWorker implements Worker {
         String name = workflowTask.run().name();
         // The history may change while the workflow task waits.
         return workflows.applyTo(name)
-                ? workflows.run(
-                        name,
-                        0,
-                        worker.run(new WorkflowTask(
-                                workflowTask.run(),
-                                List.copyOf(workflowTask.past()),
-                                workflowTask.added(),
-                                workflowTask.unacknowledged())))
+                ? workflows.run(name, 0, worker.run(workflowTask.copy()))
                 : worker.run(workflowTask);
     }
 

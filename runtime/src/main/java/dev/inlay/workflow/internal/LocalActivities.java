@@ -212,7 +212,7 @@ final class LocalActivities {
                                         + ErrorMessages.of(error));
                     }
                 })
-                .retryWhen(messenger.untilAnswered(() -> !isClosed));
+                .retryWhen(messenger.untilAnswered(error -> !isClosed));
     }
 
     private synchronized void remove(Execution execution) {

@@ -17,6 +17,7 @@ import dev.inlay.protocol.internal.workflow.BackendWorkflowState;
 import dev.inlay.protocol.internal.workflow.CreateWorkflowInstanceRequest;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.PurgeInstancesResponse;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.StopReasons;
 import dev.inlay.protocol.internal.workflow.WorkflowInstance;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
@@ -25,7 +26,7 @@ import dev.inlay.workflow.internal.core.Arrival;
 import dev.inlay.workflow.internal.core.Refusal;
 import dev.inlay.workflow.internal.core.Run;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
@@ -104,8 +105,8 @@ final class Messenger {
         return deliver(appId, instanceId, arrival).onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND);
     }
 
-    Mono<Void> purge(String instanceId, boolean force, boolean isByRetention) {
-        return call("", instanceId, Protocol.PURGE, purgeHeaders(force, isByRetention), Empty.getDefaultInstance())
+    Mono<Void> purge(String appId, String instanceId, boolean force, boolean isByRetention) {
+        return call(appId, instanceId, Protocol.PURGE, purgeHeaders(force, isByRetention), Empty.getDefaultInstance())
                 // daprd knows no force in this method, so the call has to wait for the termination.
                 .onErrorMap(
                         error -> force && Refusal.of(error) == Refusal.NOT_COMPLETED,
@@ -130,6 +131,12 @@ final class Messenger {
 
     Mono<Void> rerun(String instanceId, BackendWorkflowState fork) {
         return call("", instanceId, Protocol.RERUN, PROTOBUF, fork).then();
+    }
+
+    /** Lets the host of the source begin a rerun. */
+    Mono<Void> fork(String appId, RerunWorkflowFromEventRequest request) {
+        return call(appId, request.getSourceInstanceID(), Protocol.FORK, PROTOBUF, request)
+                .then();
     }
 
     Mono<Void> deliverWithStart(String instanceId, HistoryEvent event) {
@@ -191,7 +198,10 @@ final class Messenger {
     }
 
     Mono<InvokeResponse> call(ActorKey actor, String method, MessageHeaders headers, Message body) {
-        Mono<InvokeResponse> call = Mono.defer(() -> actors.invoke(actor, request(method, headers, body)));
+        return ifHosted(actor, method, Mono.defer(() -> actors.invoke(actor, request(method, headers, body))));
+    }
+
+    private <T> Mono<T> ifHosted(ActorKey actor, String method, Mono<T> call) {
         // The call would wait for a host, and so say only after long why a workflow is stuck.
         return (types.isOwn(actor)
                         ? call
@@ -205,18 +215,42 @@ final class Messenger {
         return Protocol.request(method, headers, MessageBody.of(body.toByteArray()));
     }
 
+    /** Asks the host of a workflow. Empty if there is no such workflow. */
+    Mono<WorkflowMetadata> status(String appId, String instanceId) {
+        MessageHeaders headers =
+                PROTOBUF.toBuilder().set(Protocol.FETCH_ONLY, "true").build();
+        return Mono.defer(() -> {
+                    ActorKey actor = new ActorKey(types.workflows(appId), InstanceIds.check(instanceId));
+                    Flux<InvokeResponse> responses = actors.stream(
+                            actor, () -> request(Protocol.WAIT_FOR_STATUS, headers, Empty.getDefaultInstance()));
+                    return ifHosted(actor, Protocol.WAIT_FOR_STATUS, responses.next());
+                })
+                .timeout(
+                        Workflows.MAX_WAIT,
+                        Mono.error(() -> Refusal.RETRY.exception(
+                                "the application '" + appId + "' has not answered (an earlier release stays silent"
+                                        + " about a workflow that does not exist): ",
+                                null)),
+                        time.scheduler())
+                .filter(response -> response.status() != Protocol.NOT_FOUND)
+                .flatMap(Messenger::statusIn);
+    }
+
     /** The statuses that the host of a workflow reports, wherever it moves. Never ends. */
-    Flux<WorkflowMetadata> statuses(String instanceId) {
+    Flux<WorkflowMetadata> statuses(String appId, String instanceId) {
         return Flux.defer(() -> actors.follow(
-                        types.workflow(instanceId),
+                        new ActorKey(types.workflows(appId), instanceId),
                         () -> request(Protocol.WAIT_FOR_STATUS, PROTOBUF, Empty.getDefaultInstance())))
-                .concatMap(response -> response.body().toBytes(Integer.MAX_VALUE), 0)
-                .map(body -> Protocol.parse(WorkflowMetadata.parser(), body));
+                .concatMap(Messenger::statusIn, 0);
+    }
+
+    private static Mono<WorkflowMetadata> statusIn(InvokeResponse response) {
+        return response.body().toBytes(Integer.MAX_VALUE).map(body -> Protocol.parse(WorkflowMetadata.parser(), body));
     }
 
     /** Repeats a call until it succeeds or is refused for good. Calls of workflows can be repeated without harm. */
-    Retry untilAnswered(BooleanSupplier isWanted) {
-        return BackoffRetry.of(BACKOFF, error -> isTransient(error) && isWanted.getAsBoolean(), time);
+    Retry untilAnswered(Predicate<Throwable> isWanted) {
+        return BackoffRetry.of(BACKOFF, error -> isTransient(error) && isWanted.test(error), time);
     }
 
     static boolean isTransient(Throwable error) {

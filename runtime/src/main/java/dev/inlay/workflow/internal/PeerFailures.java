@@ -45,7 +45,8 @@ final class PeerFailures {
 
     /** The refusal with which another instance has answered a call of this actor; otherwise the same failure. */
     static Throwable fromPeer(String actorId, String method, Throwable error) {
-        if (!(error.getCause() instanceof PeerException peer)) {
+        // The failure of a stream is not wrapped.
+        if (!((error instanceof PeerException ? error : error.getCause()) instanceof PeerException peer)) {
             return error;
         }
         String text = String.valueOf(peer.description());
@@ -61,8 +62,11 @@ final class PeerFailures {
             case INVALID_ARGUMENT -> new WorkflowException(Refusal.INVALID, text, error);
             // daprd also passes on these two codes from its scheduler and from pluggable stores.
             case NOT_FOUND -> isRerun(method) ? new WorkflowException(Refusal.NOT_FOUND, text, error) : error;
+            // A fork is sent to the source, and refused for the new id.
             case ALREADY_EXISTS ->
-                text.contains(workflow(actorId)) || text.endsWith("workflow '" + actorId + "' has already been created")
+                text.contains(workflow(actorId))
+                                || text.endsWith((method.equals(Protocol.FORK) ? "" : "workflow '" + actorId)
+                                        + "' has already been created")
                         ? new WorkflowException(Refusal.EXISTS, text, error)
                         : error;
             case INTERNAL, UNKNOWN ->

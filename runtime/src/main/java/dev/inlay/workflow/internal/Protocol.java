@@ -49,6 +49,8 @@ final class Protocol {
 
     static final String EXECUTION_ID = "inlay-workflow-execution-id";
 
+    static final int NOT_FOUND = 404;
+
     private Protocol() {}
 
     static boolean has(InvokeRequest request, String flag) {
@@ -90,7 +92,7 @@ final class Protocol {
 
     /** For a stream, whose failure daprd would retry. */
     static InvokeResponse notFound() {
-        return new InvokeResponse(404, MessageHeaders.empty(), MessageBody.empty());
+        return new InvokeResponse(NOT_FOUND, MessageHeaders.empty(), MessageBody.empty());
     }
 
     /** A response of a stream. daprd checks its type. */

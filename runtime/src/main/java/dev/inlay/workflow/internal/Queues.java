@@ -119,7 +119,7 @@ public final class Queues {
         return Mono.defer(() -> {
             long start = time.nanoTime();
             return call.retryWhen(
-                    messenger.untilAnswered(() -> time.since(start).compareTo(Workflows.MAX_WAIT) < 0));
+                    messenger.untilAnswered(error -> time.since(start).compareTo(Workflows.MAX_WAIT) < 0));
         });
     }
 

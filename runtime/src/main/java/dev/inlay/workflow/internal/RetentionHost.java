@@ -20,7 +20,7 @@ record RetentionHost(Messenger messenger) implements ActorHost {
     @Override
     public Mono<TriggerResult> trigger(ActorKey actor, ActorTrigger trigger) {
         return messenger
-                .purge(actor.id(), false, true)
+                .purge("", actor.id(), false, true)
                 .onErrorComplete(error -> !Messenger.isTransient(error))
                 .thenReturn(TriggerResult.CONTINUE);
     }

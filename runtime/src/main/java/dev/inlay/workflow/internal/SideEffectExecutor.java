@@ -16,10 +16,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** Performs side effects, with one attempt each. Thread-safe. */
 final class SideEffectExecutor {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
 
     private final AppIdentity self;
     private final WorkflowSettings settings;
@@ -121,6 +125,7 @@ final class SideEffectExecutor {
             case DELETE_TIMER -> reminders.deleteTimer(run, event).onErrorComplete();
             case CREATE_START_TIMER -> reminders.createStartTimer(run);
             case START_CHILD -> messenger.start(appId, sideEffect.startOfChild(self.namespaceOrDefault()));
+            case START_DETACHED -> startDetached(sideEffect);
             case TERMINATE_CHILD -> terminate(sideEffect);
             case TELL_PARENT ->
                 messenger.deliverIfExists(
@@ -131,6 +136,22 @@ final class SideEffectExecutor {
             case SCHEDULE_PURGE ->
                 reminders.schedulePurge(run.instanceId(), expiry(event).orElseThrow());
         };
+    }
+
+    /** The caller has no task that could fail, so a refusal is only logged. */
+    private Mono<Void> startDetached(SideEffect start) {
+        return messenger
+                .start(start.appId(), start.event())
+                .onErrorResume(
+                        error -> !Messenger.isTransient(error),
+                        refusal -> Mono.fromRunnable(() -> LOG.warn(
+                                "The workflow '{}' could not start the detached workflow '{}': {}",
+                                start.run().instanceId(),
+                                start.event()
+                                        .getExecutionStarted()
+                                        .getWorkflowInstance()
+                                        .getInstanceId(),
+                                Refusal.messageOf(refusal))));
     }
 
     private Mono<Void> terminate(SideEffect child) {

@@ -1,17 +1,14 @@
 package dev.inlay.workflow.internal;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.StringValue;
 import dev.inlay.message.RandomIds;
-import dev.inlay.protocol.internal.workflow.ActivityRequest;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
-import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.WorkItem;
-import dev.inlay.protocol.internal.workflow.WorkflowInstance;
-import dev.inlay.protocol.internal.workflow.WorkflowRequest;
+import dev.inlay.protocol.internal.workflow.WorkerCapability;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.core.Refusal;
+import dev.inlay.workflow.internal.core.Run;
 import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.core.WorkflowTask;
@@ -30,19 +27,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
 /**
- * The workers of Dapr's SDKs, each of which reads work items from a stream, and replies in calls of its own. An item goes to the next stream
- * that can take one, and to another if that stream ends. Thread-safe.
+ * The workers of Dapr's SDKs, each of which reads work items from a stream, and replies in calls of its own. A step goes to the worker that
+ * has cached its history, any other item to the next stream that can take one, and to another if that stream ends. Thread-safe.
  */
 public final class WorkerStreams implements Worker {
 
@@ -54,6 +50,9 @@ public final class WorkerStreams implements Worker {
     /** How long a key waits for a second reply, which would otherwise be taken for that to the next step. */
     private static final Duration ECHO_WAIT = Duration.ofSeconds(2);
 
+    /** Below the usual idle timeouts of proxies and load balancers. */
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(30);
+
     private final Serial serial = new Serial(error -> LOG.error("Failed to pass work to a workflow worker", error));
     private final Runnable onChange;
     private final TimeSource time;
@@ -63,7 +62,7 @@ public final class WorkerStreams implements Worker {
 
     // Only in tasks of the serial.
     /** In the order of their turns. */
-    private final Deque<FluxSink<WorkItem>> streams = new ArrayDeque<>();
+    private final Deque<WorkerStream> streams = new ArrayDeque<>();
 
     private final Set<Item> queue = new LinkedHashSet<>();
     /** In the order of sending, which the items of a lost stream keep. */
@@ -90,7 +89,10 @@ public final class WorkerStreams implements Worker {
 
         final Key key;
         final String name;
-        final WorkItem message;
+        final String token;
+
+        /** Null for an activity. */
+        final @Nullable WorkflowTask step;
 
         /** Null for a step. */
         final @Nullable Activity activity;
@@ -98,18 +100,29 @@ public final class WorkerStreams implements Worker {
         final MonoSink<Message> caller;
 
         /** The workers that do not know its name. */
-        final List<FluxSink<WorkItem>> declined = new ArrayList<>(0);
+        final List<WorkerStream> declined = new ArrayList<>(0);
 
         volatile boolean isCancelled;
 
-        @Nullable FluxSink<WorkItem> stream;
+        @Nullable WorkerStream stream;
 
-        Item(Key key, String name, WorkItem message, @Nullable Activity activity, MonoSink<Message> caller) {
+        Item(
+                Key key,
+                String name,
+                String token,
+                @Nullable WorkflowTask step,
+                @Nullable Activity activity,
+                MonoSink<Message> caller) {
+            this.step = step;
             this.activity = activity;
             this.name = name;
             this.key = key;
-            this.message = message;
+            this.token = token;
             this.caller = caller;
+        }
+
+        boolean fits(WorkerStream candidate) {
+            return candidate.hasDemand() && !declined.contains(candidate);
         }
     }
 
@@ -129,26 +142,44 @@ public final class WorkerStreams implements Worker {
     }
 
     /** The items of one worker, which is connected while it is subscribed. Completes when the runtime stops. */
-    public Flux<WorkItem> connect() {
-        return Flux.create(stream -> {
-            serial.execute(() -> opened(stream));
-            stream.onRequest(demand -> serial.execute(this::send));
-            stream.onDispose(() -> serial.execute(() -> ended(stream)));
+    public Flux<WorkItem> connect(WorkerCapability... capabilities) {
+        List<WorkerCapability> declared = List.of(capabilities);
+        return Flux.create(sink -> {
+            WorkerStream stream =
+                    new WorkerStream(sink, declared.contains(WorkerCapability.WORKER_CAPABILITY_STATEFUL_HISTORY));
+            // Older workers fail on an item that they do not know.
+            Disposable pings = declared.contains(WorkerCapability.WORKER_CAPABILITY_HEALTH_PING)
+                    ? startPings(stream)
+                    : Disposables.disposed();
+            serial.execute(() -> {
+                if (isClosed) {
+                    // After an end with OK, SDKs reconnect without a back-off.
+                    sink.error(Refusal.RETRY.exception("the runtime is stopping: ", null));
+                } else {
+                    opened(stream);
+                }
+            });
+            sink.onRequest(demand -> serial.execute(this::send));
+            sink.onDispose(() -> {
+                pings.dispose();
+                serial.execute(() -> ended(stream));
+            });
         });
     }
 
-    private void opened(FluxSink<WorkItem> stream) {
-        if (isClosed) {
-            // After an end with OK, SDKs reconnect without a back-off.
-            stream.error(Refusal.RETRY.exception("the runtime is stopping: ", null));
-            return;
-        }
+    private Disposable startPings(WorkerStream stream) {
+        long nanos = PING_INTERVAL.toNanos();
+        return time.scheduler()
+                .schedulePeriodically(() -> serial.execute(stream::ping), nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void opened(WorkerStream stream) {
         streams.add(stream);
         count = streams.size();
         onChange.run();
     }
 
-    private void ended(FluxSink<WorkItem> stream) {
+    private void ended(WorkerStream stream) {
         if (!streams.remove(stream)) {
             return;
         }
@@ -158,7 +189,7 @@ public final class WorkerStreams implements Worker {
                 .toList()) {
             lost.add(unanswered.key);
             if (unanswered.activity != null) {
-                orphans.add(unanswered.activity, unanswered.message.getCompletionToken());
+                orphans.add(unanswered.activity, unanswered.token);
             }
             queue.add(unanswered);
             forget(unanswered);
@@ -169,50 +200,21 @@ public final class WorkerStreams implements Worker {
 
     @Override
     public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
-        return run(
-                        new Key(workflowTask.run().instanceId(), OF_WORKFLOW),
-                        workflowTask.run().name(),
-                        null,
-                        item -> item.setWorkflowRequest(WorkflowRequest.newBuilder()
-                                .setInstanceId(workflowTask.run().instanceId())
-                                .setExecutionId(
-                                        StringValue.of(workflowTask.run().executionId()))
-                                .addAllPastEvents(workflowTask.past())
-                                .addAllNewEvents(workflowTask.added())))
+        Run run = workflowTask.run();
+        return Mono.defer(() -> run(new Key(run.instanceId(), OF_WORKFLOW), run.name(), workflowTask.copy(), null))
                 .cast(WorkflowResponse.class);
     }
 
     @Override
     public Mono<ActivityResponse> run(Activity activity) {
-        return run(
-                        new Key(activity.instanceId(), activity.task().getEventId()),
-                        activity.task().getTaskScheduled().getName(),
-                        activity,
-                        item -> item.setActivityRequest(request(activity)))
+        Key key = new Key(activity.instanceId(), activity.task().getEventId());
+        return run(key, activity.task().getTaskScheduled().getName(), null, activity)
                 .cast(ActivityResponse.class);
     }
 
-    private static ActivityRequest.Builder request(Activity activity) {
-        TaskScheduledEvent task = activity.task().getTaskScheduled();
-        ActivityRequest.Builder request = ActivityRequest.newBuilder()
-                .setName(task.getName())
-                .setWorkflowInstance(WorkflowInstance.newBuilder().setInstanceId(activity.instanceId()))
-                .setTaskId(activity.task().getEventId())
-                .setTaskExecutionId(task.getTaskExecutionId());
-        if (task.hasVersion()) {
-            request.setVersion(task.getVersion());
-        }
-        if (task.hasInput()) {
-            request.setInput(task.getInput());
-        }
-        return task.hasParentTraceContext() ? request.setParentTraceContext(task.getParentTraceContext()) : request;
-    }
-
-    private Mono<Message> run(
-            Key key, String name, @Nullable Activity activity, UnaryOperator<WorkItem.Builder> content) {
+    private Mono<Message> run(Key key, String name, @Nullable WorkflowTask step, @Nullable Activity activity) {
         return Mono.create(caller -> {
-            WorkItem.Builder message = WorkItem.newBuilder().setCompletionToken(tokenPrefix + tokens.incrementAndGet());
-            Item item = new Item(key, name, content.apply(message).build(), activity, caller);
+            Item item = new Item(key, name, tokenPrefix + tokens.incrementAndGet(), step, activity, caller);
             caller.onCancel(() -> {
                 item.isCancelled = true;
                 serial.execute(() -> cancelled(item));
@@ -228,7 +230,7 @@ public final class WorkerStreams implements Worker {
         queue.remove(item);
         behindKey.computeIfPresent(
                 item.key, (key, waiting) -> waiting.remove(item) && waiting.isEmpty() ? null : waiting);
-        if (canTrustTokens() && sentByToken.containsKey(item.message.getCompletionToken())) {
+        if (canTrustTokens() && sentByToken.containsKey(item.token)) {
             forget(item);
             send();
         }
@@ -265,18 +267,35 @@ public final class WorkerStreams implements Worker {
         if (item.declined.containsAll(streams)) {
             item.declined.clear();
         }
-        for (int i = 0; i < streams.size(); i++) {
-            FluxSink<WorkItem> stream = streams.remove();
-            streams.add(stream);
-            if (stream.requestedFromDownstream() > 0 && !item.declined.contains(stream)) {
-                item.stream = stream;
-                sentByToken.put(item.message.getCompletionToken(), item);
-                sentByKey.put(item.key, item);
-                stream.next(item.message);
-                return true;
+        WorkerStream stream = chooseFor(item);
+        if (stream == null) {
+            return false;
+        }
+        item.stream = stream;
+        sentByToken.put(item.token, item);
+        sentByKey.put(item.key, item);
+        if (item.step != null) {
+            stream.send(item.step, item.token);
+        } else {
+            stream.send(Objects.requireNonNull(item.activity), item.token);
+        }
+        return true;
+    }
+
+    private @Nullable WorkerStream chooseFor(Item item) {
+        for (WorkerStream stream : streams) {
+            if (item.step != null && stream.hasHistoryOf(item.key.instanceId()) && item.fits(stream)) {
+                return stream;
             }
         }
-        return false;
+        for (int i = 0; i < streams.size(); i++) {
+            WorkerStream stream = streams.remove();
+            streams.add(stream);
+            if (item.fits(stream)) {
+                return stream;
+            }
+        }
+        return null;
     }
 
     /** A reply that nobody waits for is ignored. */
@@ -295,6 +314,9 @@ public final class WorkerStreams implements Worker {
             if (item == null || !item.key.equals(key)) {
                 if (response instanceof ActivityResponse late && orphans.deliver(late)) {
                     lost.remove(key);
+                } else if (response instanceof WorkflowResponse) {
+                    // The worker may have cached the history of an earlier step in place of the current one.
+                    streams.forEach(stream -> stream.forgetHistoryOf(key.instanceId()));
                 }
                 endEchoWait(key);
                 return;
@@ -305,6 +327,9 @@ public final class WorkerStreams implements Worker {
                 awaitEcho(key);
             }
             forget(item);
+            if (item.step != null && response instanceof WorkflowResponse decision) {
+                Objects.requireNonNull(item.stream).replied(item.step, decision);
+            }
             boolean isPassedOn = UnknownNames.isIn(response, item.name) && passOn(item);
             send();
             if (!isPassedOn) {
@@ -377,7 +402,7 @@ public final class WorkerStreams implements Worker {
     }
 
     private void forget(Item item) {
-        sentByToken.remove(item.message.getCompletionToken());
+        sentByToken.remove(item.token);
         sentByKey.remove(item.key, item);
         release(item.key);
     }
@@ -392,7 +417,7 @@ public final class WorkerStreams implements Worker {
     void close() {
         serial.execute(() -> {
             isClosed = true;
-            List.copyOf(streams).forEach(FluxSink::complete);
+            List.copyOf(streams).forEach(WorkerStream::complete);
         });
     }
 }

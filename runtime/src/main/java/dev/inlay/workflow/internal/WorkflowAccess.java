@@ -127,7 +127,7 @@ final class WorkflowAccess {
                                     .getExecutionStarted()
                                     .getName()));
                 case Protocol.ADD_EVENT -> admits(Protocol.parse(HistoryEvent.parser(), request));
-                case Protocol.PURGE -> requireForStored(Operation.PURGE);
+                case Protocol.PURGE, Protocol.PURGE_TREE -> requireForStored(Operation.PURGE);
                 case Protocol.WAIT_FOR_STATUS -> requireForStored(Operation.GET);
                 case Protocol.FORK, Protocol.RERUN -> requireForStored(Operation.RERUN);
                 case Protocol.CHECK_RESULT ->

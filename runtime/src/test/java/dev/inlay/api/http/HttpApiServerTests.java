@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -113,6 +114,25 @@ class HttpApiServerTests {
                 .asString()
                 .block(ApiServerFixture.LIMIT);
         assertThat(response).isEqualTo("called /a%2Fb?c=d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/v1.0-alpha1/binarystore/files/a.txt",
+                "/v1.0-alpha1/search/store/indexes",
+                "/v1.0-alpha1/vector/store/collections"
+            })
+    void a_route_of_dapr_that_inlay_lacks_says_so(String path) {
+        api.start();
+        String response = api.client()
+                .get()
+                .uri(path)
+                .responseContent()
+                .aggregate()
+                .asString()
+                .block(ApiServerFixture.LIMIT);
+        assertThat(response).contains("ERR_API_UNIMPLEMENTED", "Inlay does not have");
     }
 
     @Test

@@ -119,7 +119,8 @@ class AccessPolicyTests {
         assertThat(lab.output("a")).isEqualTo("now");
         assertDenied(() -> call(SHOP, "a", Protocol.PURGE, Empty.getDefaultInstance()), "app 'shop' operation 'purge'");
         assertDenied(
-                () -> call(SHOP, "a", Protocol.PURGE_TREE, Empty.getDefaultInstance()), "app 'shop' cannot invoke");
+                () -> call(SHOP, "a", Protocol.PURGE_TREE, Empty.getDefaultInstance()), "app 'shop' operation 'purge'");
+        assertDenied(() -> call(SHOP, "a", Protocol.RETRY, Empty.getDefaultInstance()), "app 'shop' cannot invoke");
     }
 
     @Test

@@ -63,7 +63,8 @@ final class Flow {
             Integer task = Events.resolvedTask(event);
             if (event.hasExecutionStarted()) {
                 start = event.getExecutionStarted();
-            } else if (Events.isTask(event) && !begun.add(event.getEventId())) {
+            } else if ((Events.isTask(event) || event.hasDetachedWorkflowInstanceCreated())
+                    && !begun.add(event.getEventId())) {
                 throw new AssertionError("a task is begun twice: " + event);
             } else if (task != null && (!begun.contains(task) || results.put(task, events.size()) != null)) {
                 throw new AssertionError("a result has no task, or comes twice: " + event);
@@ -135,6 +136,13 @@ final class Flow {
     /** @param id empty for the default */
     int child(String name, String id, String input) {
         return begin(action -> action.getCreateChildWorkflowBuilder()
+                .setName(name)
+                .setInstanceId(id)
+                .setInput(StringValue.of(input)));
+    }
+
+    void detach(String name, String id, String input) {
+        begin(action -> action.getCreateDetachedWorkflowBuilder()
                 .setName(name)
                 .setInstanceId(id)
                 .setInput(StringValue.of(input)));

@@ -279,7 +279,10 @@ class WorkflowAdminApiTests {
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     class CallsThatNameAnApplication {
 
-        private static final String REFUSAL = "the call is for the application 'billing'";
+        /** Every call refuses it at once, so none acts on the own workflow instead. */
+        private static final String OTHER = "billing.production";
+
+        private static final String REFUSAL = "'" + OTHER + "'";
 
         /** The number of the field with the target in Dapr 1.19, by the type of the request. */
         private static final Map<String, Integer> TARGETS = Map.ofEntries(
@@ -344,7 +347,7 @@ class WorkflowAdminApiTests {
         void everyRouteRefusesAnotherOneAndAcceptsTheOwn(String verb, String pattern) {
             HttpMethod method = HttpMethod.valueOf(verb);
             String path = pattern.replace("{workflowName}", "Wait").replaceAll("\\{\\w+}", "own");
-            assertThat(sendTo(method, path + "?appID=billing", ""))
+            assertThat(sendTo(method, path + "?appID=" + OTHER, ""))
                     .startsWith("400")
                     .contains("ERR_WORKFLOW_APP_ID_INVALID", REFUSAL);
 
@@ -358,13 +361,23 @@ class WorkflowAdminApiTests {
         @ParameterizedTest
         @CsvSource({"terminate, appID", "purge, app_id", "pause, appID", "resume, app_id"})
         void theBodyOfAChangeCannotNameAnotherOne(String change, String field) {
-            String body = "{'other':{'appID':'nested'},'" + field + "':'billing'}";
+            String body = "{'other':{'appID':'nested'},'" + field + "':'" + OTHER + "'}";
 
             assertThat(sendTo(HttpMethod.POST, "/v1.0/workflows/dapr/own/" + change, body))
                     .contains(REFUSAL);
-            assertThat(sendTo(
-                            HttpMethod.POST, "/v1.0/workflows/dapr/unknown/" + change, body.replace("billing", "shop")))
+            assertThat(sendTo(HttpMethod.POST, "/v1.0/workflows/dapr/unknown/" + change, body.replace(OTHER, "shop")))
                     .containsAnyOf("no such instance", "NOT_FOUND");
+        }
+
+        @Test
+        void aCallNamesOneApplicationThatHasAWorkerAndASearchOnlyTheOwn() {
+            String terminate = "/v1.0/workflows/dapr/own/terminate?appID=billing";
+
+            assertThat(sendTo(HttpMethod.POST, terminate, "{'appID':'shop'}")).contains("'billing' and 'shop'");
+            assertThat(sendTo(HttpMethod.POST, terminate, ""))
+                    .contains("no workflow worker is connected for app 'billing'");
+            assertThat(sendTo(HttpMethod.GET, "/v1.0-alpha1/workflows?appID=billing", ""))
+                    .contains("manages only workflows of 'shop'");
         }
 
         Stream<MethodDescriptor<?, ?>> methods() {
@@ -378,8 +391,8 @@ class WorkflowAdminApiTests {
         @ParameterizedTest
         @MethodSource("methods")
         void everyMethodRefusesAnotherOne(MethodDescriptor<Message, ?> method) {
-            assertThatThrownBy(() -> call(method, "billing", ""))
-                    .hasMessageStartingWith("INVALID_ARGUMENT: " + REFUSAL);
+            assertThatThrownBy(() -> call(method, OTHER, ""))
+                    .hasMessageStartingWith("INVALID_ARGUMENT: the app id " + REFUSAL);
             if (hasRouter(method)) {
                 assertThatThrownBy(() -> call(method, "shop", "other"))
                         .hasMessageStartingWith("INVALID_ARGUMENT: the call is for the namespace 'other'");

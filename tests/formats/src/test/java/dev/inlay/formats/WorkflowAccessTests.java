@@ -2,6 +2,7 @@ package dev.inlay.formats;
 
 import static dev.inlay.formats.LoadedStore.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
@@ -15,7 +16,12 @@ import dev.inlay.component.redis.RedisClusterStoreFactory;
 import dev.inlay.component.redis.RedisStateStoreFactory;
 import dev.inlay.component.reload.ReloadListener;
 import dev.inlay.component.reload.ResourceChange;
+import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
+import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
+import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.testkit.redis.EmbeddedRedis;
+import dev.inlay.workflow.internal.WorkflowOperations;
+import dev.inlay.workflow.internal.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
 
 /** Two applications of a cluster call each other's workflows, with the identities of their certificates. */
 class WorkflowAccessTests {
@@ -57,7 +64,7 @@ class WorkflowAccessTests {
         // It must not keep out the results of the tasks that the shop has given to the warehouse.
         policy("shop", "[{callers: [{appID: nobody}], activities: [{name: '*'}]}]");
         WorkflowCalls shop = member("shop", redis);
-        member("warehouse", redis);
+        WorkflowCalls warehouse = member("warehouse", redis);
         assertThat(remote(shop)).isEqualTo("Pack(tea)@warehouse Pack(tea)@warehouse Charge(tea)@shop");
 
         policy("warehouse", "[{callers: [{appID: shop}], workflows: [{name: 'Sh*', operations: [schedule]}]}]");
@@ -68,6 +75,35 @@ class WorkflowAccessTests {
 
         Files.delete(folder.resolve("warehouse/policy.yaml"));
         awaitOutput(shop, "Pack(tea)@warehouse Pack(tea)@warehouse Charge(tea)@shop");
+
+        checkClient(shop, warehouse);
+    }
+
+    private void checkClient(WorkflowCalls shop, WorkflowCalls warehouse) throws IOException {
+        WorkflowOperations remote = shop.client().of("warehouse");
+        remote.start(WorkflowCalls.request("Remote", "there", "tea")).block(LIMIT);
+        assertThat(remote.await("there", Workflows::hasEnded).block(LIMIT))
+                .isEqualTo(warehouse.await("there", Workflows::hasEnded));
+        assertThat(shop.client().status("there").block(LIMIT)).isNull();
+        assertThat(remote.status("unknown").block(LIMIT)).isNull();
+
+        policy("warehouse", "[{callers: [{appID: shop}], workflows: [{name: Remote, operations: [purge]}]}]");
+        await().atMost(LIMIT).untilAsserted(() -> assertDenied(remote.status("there")));
+        assertDenied(remote.await("there", Workflows::hasEnded));
+        assertDenied(remote.start(WorkflowCalls.request("Remote", "denied", "tea")));
+        assertDenied(remote.raise("there", EventRaisedEvent.getDefaultInstance()));
+        assertDenied(remote.terminate("there", ExecutionTerminatedEvent.getDefaultInstance()));
+        assertDenied(remote.rerun(RerunWorkflowFromEventRequest.newBuilder()
+                .setSourceInstanceID("there")
+                .build()));
+        assertThat(remote.awaitUnlessPurged("there", Workflows::hasEnded).block(LIMIT))
+                .isNull();
+        assertThat(remote.purge("there", false, false).block(LIMIT)).isEqualTo(1);
+        assertThat(warehouse.client().status("there").block(LIMIT)).isNull();
+    }
+
+    private static void assertDenied(Mono<?> call) {
+        assertThatThrownBy(() -> call.block(LIMIT)).matches(WorkflowOperations::isDenial);
     }
 
     private String remote(WorkflowCalls shop) {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.actor.Actor;
-import dev.inlay.testkit.daprd.ControlPlaneProgram;
-import dev.inlay.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,9 +48,7 @@ class MixedActorsTests {
         Path program() {
             return this == DAPR
                     ? Path.of(System.getenv("DAPR_BIN")).resolveSibling("placement")
-                    : Toolchain.sidecar()
-                            .resolveSibling("../../../control-plane/target/bin/placement")
-                            .normalize();
+                    : Toolchain.placement();
         }
     }
 
@@ -77,7 +73,7 @@ class MixedActorsTests {
                 "skipped: set DAPR_BIN to the path of a daprd binary to test interoperability with it");
         assertThat(service.program()).isExecutable();
         try (TestRuntimes runtimes = new TestRuntimes(folder)) {
-            String placement = startPlacement(runtimes, service);
+            String placement = runtimes.startPlacement(service.program());
             String flag = "--placement-host-address=" + placement;
             int daprd = runtimes.start(runtimes.daprd("daprd")
                             .appPort(host(runtimes, "daprd"))
@@ -97,13 +93,6 @@ class MixedActorsTests {
                 assertThat(places(embedded)).isEqualTo(places);
             });
         }
-    }
-
-    private static String startPlacement(TestRuntimes runtimes, PlacementService service) throws IOException {
-        int port = FreePorts.find();
-        Path output = runtimes.createFolder("placement").resolve("placement.log");
-        runtimes.closeLater(ControlPlaneProgram.placement(service.program(), port, output));
-        return "127.0.0.1:" + port;
     }
 
     /** Starts an application that hosts actors for a sidecar, and returns its port. */

@@ -48,6 +48,12 @@ class SdkTests {
         runClient(Toolchain.pythonScripts(), command, protocol, runtime);
     }
 
+    @ParameterizedTest
+    @CsvSource({"http,sidecar", "grpc,embedded"})
+    void newestPython(String protocol, String runtime) throws IOException {
+        runClient(Toolchain.pythonScripts(), List.of(Toolchain.newestPython(), "client.py"), protocol, runtime);
+    }
+
     private static void runClient(Path folder, List<String> command, String protocol, String kind) throws IOException {
         SdkApplications.Runtime runtime = kind.equals("sidecar") ? applications.sidecar() : applications.embedded();
         Map<String, Object> environment = Map.of(

@@ -1,6 +1,8 @@
 package dev.inlay.sdk;
 
+import dev.inlay.testkit.daprd.ControlPlaneProgram;
 import dev.inlay.testkit.daprd.Daprd;
+import dev.inlay.testkit.process.FreePorts;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +51,14 @@ final class TestRuntimes implements AutoCloseable {
     /** Gives the runtimes that are started from now on another component. */
     void addComponent(String name, String type, Map<String, ?> fields) {
         components.add(component(name, type, fields));
+    }
+
+    /** Starts a placement service, and returns its address. */
+    String startPlacement(Path program) throws IOException {
+        int port = FreePorts.find();
+        closeLater(ControlPlaneProgram.placement(
+                program, port, createFolder("placement").resolve("placement.log")));
+        return "127.0.0.1:" + port;
     }
 
     private static String component(String name, String type, Map<String, ?> fields) {

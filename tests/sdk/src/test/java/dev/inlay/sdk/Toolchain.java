@@ -23,6 +23,7 @@ final class Toolchain {
 
     private static final Path SCRIPTS = property("inlay.sdk.scripts");
     private static final Path TARGET = property("inlay.sdk.target");
+    private static final String NEWEST_PYTHON = "python-1.19";
     private static final Duration INSTALLATION_TIMEOUT = Duration.ofMinutes(5);
 
     private Toolchain() {}
@@ -39,6 +40,13 @@ final class Toolchain {
                     program + " does not exist. Run ./mvnw -Psdk -pl tests/sdk -am verify to build it.");
         }
         return program;
+    }
+
+    /** Returns the start script of the packaged placement service. */
+    static Path placement() {
+        return sidecar()
+                .resolveSibling("../../../control-plane/target/bin/placement")
+                .normalize();
     }
 
     static boolean hasNode() {
@@ -107,6 +115,16 @@ final class Toolchain {
     /** Returns the path of a Python interpreter with Dapr's SDK and the packages of the samples. */
     static String python() throws IOException {
         return environment("python");
+    }
+
+    /** Returns the folder with the scripts that need the newest SDK for Python. */
+    static Path newestPythonScripts() {
+        return SCRIPTS.resolve(NEWEST_PYTHON);
+    }
+
+    /** Returns the path of a Python interpreter with the newest SDK. */
+    static String newestPython() throws IOException {
+        return environment(NEWEST_PYTHON);
     }
 
     /** Returns the folder with the script of an agent. */

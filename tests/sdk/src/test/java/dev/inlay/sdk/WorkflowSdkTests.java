@@ -33,6 +33,33 @@ class WorkflowSdkTests {
         run(Toolchain.pythonScripts(), List.of(Toolchain.python(), "workflows.py"), "hang_once", hasDaprReminders);
     }
 
+    /** Its worker gets history deltas. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newestPython(boolean hasDaprReminders) throws Exception {
+        run(
+                Toolchain.pythonScripts(),
+                List.of(Toolchain.newestPython(), "workflows.py"),
+                "hang_once",
+                hasDaprReminders);
+    }
+
+    @Test
+    void aClientManagesTheWorkflowsOfAnotherApplication() throws Exception {
+        List<String> command = List.of(Toolchain.newestPython(), "other_application.py");
+        try (TestRuntimes runtimes = new TestRuntimes(folder)) {
+            String placement = "--placement-host-address=" + runtimes.startPlacement(Toolchain.placement());
+            Map<String, Object> environment = Map.of(
+                    "DAPR_GRPC_PORT", new WorkflowSidecar(runtimes, "shop", placement).grpcPort(),
+                    "BILLING_GRPC_PORT", new WorkflowSidecar(runtimes, "billing", placement).grpcPort());
+            ScriptProcess script = runtimes.closeLater(ScriptProcess.start(
+                    Toolchain.newestPythonScripts(), runtimes.createFolder("script"), environment, command));
+
+            script.awaitSuccess(LIMIT);
+            assertThat(script.output()).contains("no workflow worker is connected for app 'biling'");
+        }
+    }
+
     @Test
     void aJavascriptWorkerReconnectsAfterAGracefulRestart() throws Exception {
         Path scripts = Toolchain.javascript();

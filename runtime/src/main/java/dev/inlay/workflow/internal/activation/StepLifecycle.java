@@ -117,8 +117,7 @@ final class StepLifecycle {
         if (!isActive() && !(cause == Cause.OUTDATED && order.mustStoreEvents(mailbox))) {
             phase = begin(visibleEvents());
         }
-        // A stall leaves its events in the inbox, so they must be there.
-        if (phase instanceof Decided decided && !(decided.step().isStalled() && mailbox.hasAccepted())) {
+        if (phase instanceof Decided decided && !needsEventsStored(decided.step())) {
             return commit(decided.step(), decided.step().commit(), flushes);
         } else if (phase instanceof Dispatched done) {
             return commit(done.step(), done.step().commit().withInInbox(done.refusedTasks()), flushes);
@@ -130,6 +129,14 @@ final class StepLifecycle {
             return new State.Committing(slow.step().beginning(), 0, List.of());
         }
         return State.READY;
+    }
+
+    /** A stall leaves its events in the inbox. And a crash must not lose an event that has started a detached workflow. */
+    private boolean needsEventsStored(Step step) {
+        return step.isStalled()
+                ? mailbox.hasAccepted()
+                : !step.detachedStarts().isEmpty()
+                        && step.taken() > context.instance.inbox().size();
     }
 
     private Phase begin(List<HistoryEvent> events) {
@@ -161,7 +168,7 @@ final class StepLifecycle {
 
     private State commit(Step step, Commit commit, boolean flushes) {
         Run run = step.run();
-        List<SideEffect> before = new ArrayList<>();
+        List<SideEffect> before = new ArrayList<>(step.detachedStarts());
         List<SideEffect> after = new ArrayList<>();
         if (run != null) {
             context.settings

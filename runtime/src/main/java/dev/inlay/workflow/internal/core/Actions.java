@@ -4,6 +4,7 @@ import com.google.protobuf.StringValue;
 import dev.inlay.protocol.internal.workflow.ChildWorkflowInstanceCreatedEvent;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
 import dev.inlay.protocol.internal.workflow.CreateChildWorkflowAction;
+import dev.inlay.protocol.internal.workflow.CreateDetachedWorkflowAction;
 import dev.inlay.protocol.internal.workflow.CreateTimerAction;
 import dev.inlay.protocol.internal.workflow.ExecutionCompletedEvent;
 import dev.inlay.protocol.internal.workflow.ExecutionStartedEvent;
@@ -31,18 +32,22 @@ final class Actions {
                 || action.getCreateChildWorkflow().getHistoryPropagationScopeValue() != 0) {
             return "Inlay does not propagate histories to activities and children (cure: pass what they need as their input)";
         } else if (!Events.agree(routerOf(action).getTargetAppNamespace(), namespace)) {
-            return "an activity or a child cannot run outside the namespace '" + namespace
+            return "an activity or another workflow cannot run outside the namespace '" + namespace
                     + "' (cure: invoke the other application in an activity)";
         }
         return switch (action.getWorkflowActionTypeCase()) {
             case SCHEDULETASK, CREATETIMER, CREATECHILDWORKFLOW, COMPLETEWORKFLOW, WORKFLOWVERSIONNOTAVAILABLE -> null;
+            case CREATEDETACHEDWORKFLOW ->
+                action.getCreateDetachedWorkflow().getInstanceId().isEmpty()
+                        ? "a detached workflow has no instance id (cure: give it one)"
+                        : null;
             default ->
                 "the action " + action.getWorkflowActionTypeCase()
-                        + " is not supported, as in Dapr 1.18 (cure: do it in an activity, with a workflow client)";
+                        + " is not supported, as in Dapr (cure: do it in an activity, with a workflow client)";
         };
     }
 
-    /** For an action that begins a task or ends the workflow. */
+    /** For an action that begins a task or a detached workflow, or ends the workflow. */
     static HistoryEvent eventOf(WorkflowAction action, Run run, String appId, Instant now) {
         HistoryEvent.Builder event = Events.at(now)
                 .setEventId(action.getId())
@@ -52,6 +57,9 @@ final class Actions {
             case CREATETIMER -> event.setTimerCreated(timer(action.getCreateTimer()));
             case CREATECHILDWORKFLOW ->
                 event.setChildWorkflowInstanceCreated(child(action.getId(), action.getCreateChildWorkflow(), run));
+            case CREATEDETACHEDWORKFLOW ->
+                event.getDetachedWorkflowInstanceCreatedBuilder()
+                        .setInstanceId(action.getCreateDetachedWorkflow().getInstanceId());
             default -> event.setExecutionCompleted(end(action.getCompleteWorkflow()));
         }
         return (action.hasInlayRetry() ? event.setInlayRetry(action.getInlayRetry()) : event).build();
@@ -61,9 +69,40 @@ final class Actions {
         if (action.hasRouter()) {
             return action.getRouter();
         }
-        return action.hasScheduleTask()
-                ? action.getScheduleTask().getRouter()
-                : action.getCreateChildWorkflow().getRouter();
+        // Where workers before Dapr 1.19 put it.
+        return switch (action.getWorkflowActionTypeCase()) {
+            case SCHEDULETASK -> action.getScheduleTask().getRouter();
+            case CREATEDETACHEDWORKFLOW -> action.getCreateDetachedWorkflow().getRouter();
+            default -> action.getCreateChildWorkflow().getRouter();
+        };
+    }
+
+    /** Its execution id follows from the caller's, so the detached workflow recognizes the start of a repeated step. */
+    static SideEffect detachedStart(WorkflowAction action, Run run, Instant now) {
+        CreateDetachedWorkflowAction detached = action.getCreateDetachedWorkflow();
+        ExecutionStartedEvent.Builder start = ExecutionStartedEvent.newBuilder()
+                .setName(detached.getName())
+                .putAllTags(detached.getTagsMap())
+                .setWorkflowInstance(derived(detached.getInstanceId(), run, Integer.toString(action.getId())));
+        if (!detached.getExecutionId().getValue().isEmpty()) {
+            start.getWorkflowInstanceBuilder().setExecutionId(detached.getExecutionId());
+        }
+        if (detached.hasInput()) {
+            start.setInput(detached.getInput());
+        }
+        if (detached.hasScheduledStartTimestamp()) {
+            start.setScheduledStartTimestamp(detached.getScheduledStartTimestamp());
+        }
+        if (detached.hasParentTraceContext()) {
+            start.setParentTraceContext(detached.getParentTraceContext());
+        } else if (run.start().hasParentTraceContext()) {
+            start.setParentTraceContext(run.start().getParentTraceContext());
+        }
+        HistoryEvent event = Events.at(now)
+                .setRouter(routerOf(action).toBuilder().clearSourceAppID())
+                .setExecutionStarted(start)
+                .build();
+        return new SideEffect(SideEffect.Kind.START_DETACHED, run, event);
     }
 
     private static TaskScheduledEvent.Builder activity(ScheduleTaskAction action, ExecutionStartedEvent start) {
@@ -110,6 +149,9 @@ final class Actions {
         }
         if (action.hasInput()) {
             event.setInput(action.getInput());
+        }
+        if (action.hasRetryParentInstanceInfo()) {
+            event.setRetryParentInstanceInfo(action.getRetryParentInstanceInfo());
         }
         return run.start().hasParentTraceContext()
                 ? event.setParentTraceContext(run.start().getParentTraceContext())

@@ -22,6 +22,8 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
         RUN_ACTIVITY,
         CREATE_TIMER,
         START_CHILD,
+        /** Its event is the start, which no history of the caller has. So it always precedes the commit of its step. */
+        START_DETACHED,
         /** Its event is the start. */
         CREATE_START_TIMER,
         DELETE_TIMER,

@@ -57,6 +57,7 @@ public final class Step {
     private final HistoryLimit limit;
     private final boolean takesAll;
     private final List<Payload> payloads = new ArrayList<>();
+    private final List<SideEffect> detachedStarts = new ArrayList<>();
 
     /** The pending events that this step has taken, from their beginning. */
     private List<HistoryEvent> taken;
@@ -263,6 +264,8 @@ public final class Step {
             events.add(event);
             if (action.hasCompleteWorkflow()) {
                 break;
+            } else if (action.hasCreateDetachedWorkflow()) {
+                detachedStarts.add(Actions.detachedStart(action, replied.run(), now));
             } else if (action.hasScheduleTask()
                     && !fits(
                             new Payload(action.getScheduleTask().getName(), Events.size(event)),
@@ -403,6 +406,7 @@ public final class Step {
                 .build();
         workflowTask = null;
         taken = List.of();
+        detachedStarts.clear();
         generation = instance.generation();
         customStatus = instance.customStatus();
         recentEvents = null;
@@ -424,6 +428,11 @@ public final class Step {
     /** What has been compared with the limit. */
     public List<Payload> payloads() {
         return payloads;
+    }
+
+    /** Also those of the runs that have continued as new in this step. */
+    public List<SideEffect> detachedStarts() {
+        return detachedStarts;
     }
 
     /** How many of the pending events the commit has. */

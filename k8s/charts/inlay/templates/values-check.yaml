@@ -4,3 +4,6 @@
 {{- fail (printf "The defaults of %s are missing, because --reuse-values takes them from the installed chart (expected: helm upgrade --reset-then-reuse-values)" .) }}
 {{- end }}
 {{- end }}
+{{- if dig "scheduler" "placement" "enabled" false (.Values.global | default dict) }}
+{{- fail "Inlay's scheduler does not assign actors (expected: global.scheduler.placement.enabled=false, so that the placement service does)" }}
+{{- end }}

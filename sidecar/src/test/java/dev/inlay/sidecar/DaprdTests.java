@@ -48,7 +48,7 @@ class DaprdTests {
     void helpEndsWithZeroAfterTheUsage() {
         assertThat(run("--help")).isZero();
 
-        assertThat(lines(err)).startsWith("Usage of daprd:").hasSize(55);
+        assertThat(lines(err)).startsWith("Usage of daprd:").hasSize(56);
     }
 
     @ParameterizedTest

@@ -8,10 +8,12 @@ import static dev.inlay.process.flag.Flag.toggle;
 import dev.inlay.process.flag.Flag;
 import java.util.List;
 
-/** The flags of Dapr 1.18's scheduler. Those of its etcd are accepted, so that its charts and scripts work. */
+/** The flags of Dapr 1.19's scheduler. Those of its etcd are accepted, so that its charts and scripts work. */
 final class SchedulerFlags {
 
     private static final String NO_ETCD = "Accepted without effect: jobs are kept in a database, see --database-url";
+
+    private static final String NO_PLACEMENT = "Accepted without effect: only the placement service assigns actors";
 
     static final List<Flag> ALL = List.of(
             text("id", "dapr-scheduler-server-0", "Name of this replica"),
@@ -34,6 +36,9 @@ final class SchedulerFlags {
             text("mode", "standalone", "Mode: standalone or kubernetes"),
             number("workers", 2048, "Accepted without effect: no thread waits for the result of a trigger"),
             text("identity-directory-write", "", "Accepted without effect: the certificate is not written to files"),
+            toggle("placement-enabled", false, "Refused: only the placement service assigns actors"),
+            text("placement-disseminate-timeout", "8s", NO_PLACEMENT),
+            text("placement-disseminate-coalesce-window", "0s", NO_PLACEMENT),
             toggle("etcd-embed", true, NO_ETCD),
             texts("etcd-initial-cluster", NO_ETCD),
             number("etcd-client-port", 2379, NO_ETCD),

@@ -43,6 +43,10 @@ record SchedulerOptions(
         if (!mode.equals("kubernetes") && !mode.equals("standalone")) {
             throw invalid("invalid mode: " + mode + " (expected: standalone or kubernetes)");
         }
+        if (flags.isEnabled("placement-enabled")) {
+            throw invalid(
+                    "this scheduler does not assign actors (expected: no --placement-enabled, and a placement service)");
+        }
         String url = flags.text("database-url");
         if (url.isEmpty()) {
             url = environment.getOrDefault("DATABASE_URL", "");

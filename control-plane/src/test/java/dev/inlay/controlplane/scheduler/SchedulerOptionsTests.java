@@ -51,6 +51,13 @@ class SchedulerOptionsTests {
     }
 
     @Test
+    void refusesToReplaceThePlacementService() {
+        assertThatExceptionOfType(StartupException.class)
+                .isThrownBy(() -> read(Map.of(), "--placement-enabled=true"))
+                .withMessageContaining("a placement service");
+    }
+
+    @Test
     void doesNotIgnoreAnEtcdOfTheUser() {
         for (String flag : List.of("--etcd-embed=false", "--etcd-client-endpoints=etcd:2379")) {
             assertThatExceptionOfType(StartupException.class)

@@ -139,6 +139,12 @@ class ReleasedChartsTests {
         assertThatThrownBy(chart::render).hasMessageContaining("--reset-then-reuse-values");
     }
 
+    @Test
+    void daprsValueForPlacementInTheSchedulerIsRejectedWithTheCure() {
+        assertThatThrownBy(() -> Chart.load("inlay").render("global.scheduler.placement.enabled=true"))
+                .hasMessageContaining("so that the placement service does");
+    }
+
     /** With {@code --reuse-values}, Helm replaces the defaults of the new chart by those of the installed one. */
     private static Chart withReusedValues(String release, String name) throws IOException {
         Chart chart = Chart.load(name);

@@ -112,6 +112,10 @@ public final class DaprdFlags {
                     "",
                     "Addresses of the placement service, as host:port; local to keep all actors in this instance"),
             duration("actors-disseminate-timeout", "30s", "How long a round of actor placement may take"),
+            duration(
+                    "actors-placement-startup-timeout",
+                    "30s",
+                    "Accepted without effect: only the placement service assigns actors"),
             texts(
                     "scheduler-host-address",
                     "Addresses of the scheduler, as host:port; local to keep jobs and reminders in the state store for actors"),

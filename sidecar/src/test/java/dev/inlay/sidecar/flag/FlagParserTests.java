@@ -143,7 +143,7 @@ class FlagParserTests {
 
         assertThat(lines).first().isEqualTo("Usage of daprd:");
         assertThat(lines.subList(1, lines.size()))
-                .hasSize(54)
+                .hasSize(55)
                 .isSorted()
                 .anySatisfy(line -> assertThat(line).matches(" {6}--app-protocol string {3,}.* \\(default \"http\"\\)"))
                 .anySatisfy(line -> assertThat(line).matches(" {6}--enable-metrics {3,}.* \\(default true\\)"))

@@ -16,6 +16,7 @@ import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
+import dev.inlay.spring.internal.report.StartupSummary;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
 import dev.inlay.spring.lifecycle.RuntimeStarter;
@@ -231,5 +232,10 @@ public class InlayAutoConfiguration {
         }
         boolean usesPlacement = new RuntimePropertiesMapper(properties, context.getEnvironment()).sharesActors();
         return new ServingLifecycle(runtime, application, usesPlacement, context, properties.shutdownGrace());
+    }
+
+    @Bean
+    StartupSummary inlayStartupSummary(ApplicationContext context) {
+        return new StartupSummary(context);
     }
 }

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,6 +50,9 @@ final class TomcatConnector {
 
     private static final int CLIENT_PORTS = 16384;
 
+    /** The threads of Tomcat may be busy with other requests. */
+    private static final Duration SELF_CHECK_TIMEOUT = Duration.ofSeconds(10);
+
     private final NioEndpoint endpoint;
     private final InetSocketAddress server;
     private final InetAddress client;
@@ -66,7 +70,7 @@ final class TomcatConnector {
     }
 
     /**
-     * The connector that listens at an address. Null if there is none, or if it would treat a socket differently. This reads files.
+     * The connector that listens at an address. Null if there is none, or if it would treat a socket differently. This reads files, and waits for Tomcat.
      *
      * @throws LinkageError if this class itself does not fit the Tomcat that is present
      */
@@ -83,6 +87,9 @@ final class TomcatConnector {
             TomcatLinkage.check(TomcatSocket.class);
             TomcatLinkage.check(TomcatConnector.class);
             TomcatConnector found = new TomcatConnector(endpoint, address);
+            if (!found.passesSelfCheck()) {
+                return null;
+            }
             connectors.get(0).addLifecycleListener(event -> {
                 if (Lifecycle.BEFORE_STOP_EVENT.equals(event.getType())) {
                     found.sockets.forEach(TomcatSocket::disconnect);
@@ -151,11 +158,32 @@ final class TomcatConnector {
     Channel connect() {
         MemoryPipe requests = new MemoryPipe();
         MemoryPipe responses = new MemoryPipe();
+        return new MemoryChannel(requests, responses, open(requests, responses), server);
+    }
+
+    /** Returns the address of the client. */
+    private InetSocketAddress open(MemoryPipe requests, MemoryPipe responses) {
         InetSocketAddress from = new InetSocketAddress(
                 client, FIRST_CLIENT_PORT + Math.floorMod(opened.getAndIncrement(), CLIENT_PORTS));
         TomcatSocket socket = new TomcatSocket(endpoint, requests, responses, server, from, sockets::remove);
         sockets.add(socket);
         socket.start();
-        return new MemoryChannel(requests, responses, from, server);
+        return from;
+    }
+
+    private boolean passesSelfCheck() {
+        MemoryPipe requests = new MemoryPipe();
+        MemoryPipe responses = new MemoryPipe();
+        open(requests, responses);
+        try {
+            new TomcatSelfCheck(requests, responses, SELF_CHECK_TIMEOUT).run();
+            return true;
+        } catch (IOException e) {
+            LOG.info(
+                    "Calls reach Tomcat {} through sockets, which costs some CPU time. In a check of a connection in memory, {}",
+                    ServerInfo.getServerNumber(),
+                    e.getMessage());
+            return false;
+        }
     }
 }

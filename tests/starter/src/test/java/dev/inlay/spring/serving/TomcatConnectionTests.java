@@ -2,6 +2,7 @@ package dev.inlay.spring.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.app.AppChannel;
@@ -41,6 +42,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.catalina.Container;
 import org.apache.catalina.Globals;
 import org.apache.catalina.LifecycleException;
@@ -48,6 +50,8 @@ import org.apache.catalina.Service;
 import org.apache.catalina.WebResourceRoot;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.http11.Http11NioProtocol;
+import org.apache.tomcat.util.net.AbstractEndpoint;
+import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -57,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -259,6 +264,34 @@ class TomcatConnectionTests {
                 .as("%s %s", request.verb(), request.pathAndQuery())
                 .startsWith("[" + status + ",")
                 .isEqualTo(outcome(socket, request));
+    }
+
+    @Test
+    void aTomcatThatMisreadsAConnectionInMemoryGetsSockets() {
+        AppChannel channel = open(Transport.MEMORY);
+        AbstractEndpoint.Handler<NioChannel> usual = endpoint().getHandler();
+        ProxyFactory changed = new ProxyFactory(usual);
+        changed.addAdvice((MethodInterceptor)
+                call -> call.getMethod().getName().equals("process") && call.getArguments()[0] instanceof TomcatSocket
+                        ? AbstractEndpoint.Handler.SocketState.CLOSED
+                        : call.proceed());
+        ReflectionTestUtils.invokeMethod(endpoint(), "setHandler", changed.getProxy());
+
+        assertThat(usesSocket(channel)).isTrue();
+    }
+
+    @Test
+    void theSelfCheckEndsIfTomcatIsSilent() {
+        TomcatSelfCheck check = new TomcatSelfCheck(new MemoryPipe(), new MemoryPipe(), Duration.ofMillis(1));
+
+        assertThatThrownBy(check::run).hasMessage("it has been silent for 1 ms");
+    }
+
+    @Test
+    void aConnectorWithoutKeepAlivePassesTheSelfCheck() {
+        protocol.setMaxKeepAliveRequests(1);
+
+        assertThat(usesSocket(open(Transport.MEMORY))).isFalse();
     }
 
     @Test

@@ -136,8 +136,13 @@ final class BeanSource implements ConnectionSource {
 
     @Override
     public String address() {
+        return Objects.requireNonNullElse(addressIn(url), "the DataSource '" + name + "'");
+    }
+
+    /** Null if the URL has none, or if its hosts have properties, among which MySQL's driver allows a password. */
+    static @Nullable String addressIn(String url) {
         Matcher address = ADDRESS.matcher(url);
-        return address.lookingAt() ? address.group(1) : "the DataSource '" + name + "'";
+        return address.lookingAt() && !address.group(1).contains("=") ? address.group(1) : null;
     }
 
     /** With properties, a program has always started although its decorator chooses a schema that does not exist. */

@@ -1,0 +1,122 @@
+package dev.inlay.spring.internal.report;
+
+import dev.inlay.InlayRuntime;
+import dev.inlay.actor.RawActorClient;
+import dev.inlay.actor.internal.RuntimeActors;
+import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.component.Component;
+import dev.inlay.component.ComponentHandle;
+import dev.inlay.component.ComponentLookup;
+import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.pubsub.MessageBroker;
+import dev.inlay.pubsub.RawPublishClient;
+import dev.inlay.pubsub.Subscription;
+import dev.inlay.spring.internal.workflow.WorkflowType;
+import dev.inlay.spring.job.JobMethods;
+import dev.inlay.state.StateStore;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
+
+/** Logs, when the application is ready, where its data is, who is in its cluster, and what Inlay has found among its classes. */
+public final class StartupSummary implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StartupSummary.class);
+    private static final int MAX_NAMES = 10;
+
+    private final BeanFactory beans;
+    private final AtomicBoolean isLogged = new AtomicBoolean();
+
+    public StartupSummary(BeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
+        if (event.getState() != ReadinessState.ACCEPTING_TRAFFIC || !LOG.isInfoEnabled() || isLogged.getAndSet(true)) {
+            return;
+        }
+        try {
+            InlayRuntime runtime = beans.getBean(InlayRuntime.class);
+            List.of("Data: " + data(runtime), "Cluster: " + cluster(runtime), "Registered: " + registered(runtime))
+                    .forEach(LOG::info);
+        } catch (RuntimeException e) {
+            // A test may have replaced the runtime by a mock, and a summary is no reason to fail the start.
+            LOG.debug("The summary of the start is not available", e);
+        }
+    }
+
+    private static String data(InlayRuntime runtime) {
+        ComponentLookup components = runtime.api(() -> {}).components();
+        List<String> places = Stream.concat(
+                        components.all(StateStore.class).stream().map(store -> place("state", store)),
+                        components.all(MessageBroker.class).stream().map(broker -> place("events", broker)))
+                .toList();
+        return places.isEmpty() ? "no state store and no broker" : String.join("; ", places);
+    }
+
+    private static String place(String content, ComponentHandle<?> handle) {
+        Component component = handle.ifReady();
+        String address = component == null ? null : component.address();
+        String type = handle.context().type();
+        return content + " of '" + handle.context().name() + "' in "
+                + type.substring(type.indexOf('.') + 1).replace("in-memory", "memory")
+                + (address == null ? "" : " at " + address)
+                + (component == null ? " (not connected)" : "");
+    }
+
+    private static String cluster(InlayRuntime runtime) {
+        ClusterStatus cluster = runtime.clusterStatus();
+        if (cluster == null) {
+            return runtime.client(RuntimeActors.class).areShared()
+                    ? "a placement service assigns actors and workflows to the instances"
+                    : "none, so this instance runs all actors, workflows and jobs (for several instances, set inlay.cluster.store)";
+        }
+        List<String> members = cluster.members().stream()
+                .map(member -> member.app().appId() + (member.address() == null ? "" : " at " + member.address()))
+                .toList();
+        return members.size()
+                + (members.size() == 1 ? " instance" : " instances")
+                + (members.isEmpty() ? "" : " (" + names(members) + ")");
+    }
+
+    private String registered(InlayRuntime runtime) {
+        Map<String, Stream<String>> kinds = new LinkedHashMap<>();
+        kinds.put(
+                "workflows", beans.getBeanProvider(WorkflowType.class).stream().map(each -> each.type()
+                        .getSimpleName()));
+        kinds.put(
+                "actors",
+                runtime.client(RawActorClient.class).status().activeActors().keySet().stream()
+                        .filter(type -> !InternalActorTypes.contains(type)));
+        kinds.put(
+                "scheduled jobs",
+                beans.getBeanProvider(JobMethods.class).stream().flatMap(jobs -> jobs.declared().keySet().stream()));
+        kinds.put(
+                "topics",
+                runtime.client(RawPublishClient.class).subscriptions().stream().map(Subscription::topic));
+        StringJoiner all = new StringJoiner("; ").setEmptyValue("no workflow, actor, scheduled job or topic");
+        kinds.forEach((kind, found) -> {
+            List<String> distinct = found.distinct().toList();
+            if (!distinct.isEmpty()) {
+                all.add(kind + " " + names(distinct));
+            }
+        });
+        return all.toString();
+    }
+
+    private static String names(List<String> all) {
+        return all.stream().sorted().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (all.size() > MAX_NAMES ? " and " + (all.size() - MAX_NAMES) + " more" : "");
+    }
+}

@@ -30,7 +30,8 @@
             <inlay.root>${maven.multiModuleProjectDirectory}</inlay.root>
             <inlay.version>${project.version}</inlay.version>
             <maven.home>${maven.home}</maven.home>
-            <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+            <spring-boot.version>${spring-boot4.version}</spring-boot.version>
+            <spring-boot3.version>${spring-boot3.version}</spring-boot3.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

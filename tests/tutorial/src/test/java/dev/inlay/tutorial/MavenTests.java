@@ -14,10 +14,24 @@ class MavenTests {
     void theShopGetsStateAnEventAnActorAWorkflowATestAndTheDashboard(@TempDir Path folder) throws IOException {
         try (Reader reader = new Reader(folder)) {
             reader.follow(1, 7);
+            reader.awaitLog(
+                    "Data: state of 'statestore' in sqlite at \\S*\\.inlay",
+                    "Cluster: none, so this instance",
+                    "Registered: workflows OrderWorkflow; actors Product; topics orders");
             DashboardStep.follow(reader);
             reader.stopApplication();
             // Downloads the plugins that the other steps need, which may run without a network.
             reader.run("mvn package -DskipTests");
+        }
+    }
+
+    @Test
+    void theSameStepsWorkOnSpringBoot3(@TempDir Path folder) throws IOException {
+        assertThat(new Tutorial().springBoot3Texts()).containsValue(Tutorial.property("spring-boot3.version"));
+        try (Reader reader = new Reader(folder)) {
+            reader.useSpringBoot3();
+            reader.follow(1, 7);
+            DashboardStep.follow(reader);
         }
     }
 

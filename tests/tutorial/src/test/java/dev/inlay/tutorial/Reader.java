@@ -124,6 +124,10 @@ final class Reader implements AutoCloseable {
         replacements.put(text, replacement);
     }
 
+    void useSpringBoot3() {
+        tutorial.springBoot3Texts().forEach(this::replace);
+    }
+
     void useGradle() {
         tutorial.gradleCommands().forEach(this::replace);
         replace("[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0", "> Task :test");
@@ -254,6 +258,12 @@ final class Reader implements AutoCloseable {
         await().atMost(COMMAND_LIMIT)
                 .until(() -> !started.isAlive() || Files.readString(log()).contains(READY));
         assertThat(log()).content().contains(READY);
+    }
+
+    /** Waits until the log of the running application has lines that match these patterns. */
+    void awaitLog(String... patterns) {
+        eventually(() -> Stream.of(patterns)
+                .forEach(pattern -> assertThat(log()).content().containsPattern(pattern)));
     }
 
     /** As Ctrl-C does, this lets the application shut down. */

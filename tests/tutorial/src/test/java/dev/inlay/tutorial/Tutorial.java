@@ -32,7 +32,8 @@ final class Tutorial {
     private static final Pattern STEP = Pattern.compile("(?ms)^## (\\d+)\\. (.*?)(?=^## |\\z)");
     private static final Pattern BLOCK = Pattern.compile("(?ms)(.*?)^```(\\w*)\n(.*?)^```$");
     private static final Pattern FILE = Pattern.compile("(?:Create|Replace) `([^`]+)`:\\s*$");
-    private static final Pattern GRADLE_COMMAND = Pattern.compile("\\| `(mvn [^`]+)` \\| `(gradle [^`]+)` \\|");
+
+    private static final Pattern TEXT_PAIR = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\|");
 
     sealed interface Instruction {}
 
@@ -65,8 +66,18 @@ final class Tutorial {
 
     /** The command for Gradle that the page gives for each command for Maven. */
     Map<String, String> gradleCommands() {
-        return GRADLE_COMMAND
-                .matcher(text)
+        return table("| Maven | Gradle |");
+    }
+
+    /** The text for Spring Boot 3.5 that the page gives for each text for Spring Boot 4. */
+    Map<String, String> springBoot3Texts() {
+        return table("| Spring Boot 4 | Spring Boot 3.5 |");
+    }
+
+    private Map<String, String> table(String header) {
+        int start = text.indexOf(header);
+        return TEXT_PAIR
+                .matcher(text.substring(start, text.indexOf("\n\n", start)))
                 .results()
                 .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
     }

@@ -55,6 +55,11 @@
     <spring-boot.version>${spring-boot3.version}</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
+    <!-- The versions that it manages, for the sidecar, which has no Spring. -->
+    <boot4.netty.version>4.2.20.Final</boot4.netty.version>
+    <boot4.reactor.version>2026.0.0</boot4.reactor.version>
+    <boot4.micrometer.version>1.18.0</boot4.micrometer.version>
+    <boot4.grpc.version>1.84.1</boot4.grpc.version>
     <!-- What the applications of this build use; -Pboot4 changes it. -->
     <application.spring-boot.version>${spring-boot3.version}</application.spring-boot.version>
     <application.starter>inlay-spring-boot-starter</application.starter>

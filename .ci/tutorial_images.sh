@@ -1,10 +1,8 @@
 #!/usr/bin/env bash
-# Makes stand-ins for the public images that docs/tutorial.md names, for an engine that cannot pull them.
+# Makes a stand-in for the image of PostgreSQL that docs/tutorial.md names, for an engine that cannot pull it.
 # usage: tutorial_images.sh PREFIX     a conda environment with PostgreSQL 17
 set -euo pipefail
 prefix=$1
-
-docker tag eclipse-temurin:17-jdk eclipse-temurin:17-jre
 
 # As in the official image, the user is the superuser and has a database of the same name, and the port opens when both exist.
 cat >"$prefix/bin/start" <<'END'

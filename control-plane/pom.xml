@@ -12,13 +12,10 @@
   <description>Operator, injector, sentry and placement: one program, a role each or several in one process</description>
 
   <properties>
-    <spring-boot.version>${application.spring-boot.version}</spring-boot.version>
-    <classes.folder>${application.classes.folder}</classes.folder>
+    <spring-boot.version>${spring-boot4.version}</spring-boot.version>
     <!-- The runnable jar. -->
     <program>${project.artifactId}</program>
     <program.class>dev.inlay.controlplane.ControlPlane</program.class>
-    <!-- The jar that is there may be that of another version of Spring Boot. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -334,16 +331,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <id>boot4</id>
-      <properties>
-        <skipTests>false</skipTests>
-        <!-- The training starts all roles from the jar, which tests them on this generation. -->
-        <programs.linked>false</programs.linked>
-        <!-- The program is shipped on Spring Boot 3.5, where its simulations and crashes are tested. -->
-        <excludedGroups>slow &amp; !boot4</excludedGroups>
-      </properties>
     </profile>
   </profiles>
 </project>

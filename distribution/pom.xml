@@ -78,14 +78,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>boot4</id>
-      <properties>
-        <!-- The programs are shipped on Spring Boot 3.5. -->
-        <archive.skip>true</archive.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -1,6 +1,6 @@
 # All images of Inlay, a target for each. docker-bake.hcl builds them.
 
-FROM eclipse-temurin:17-jdk AS java
+FROM eclipse-temurin:25-jdk AS java
 COPY images/java.sh /
 # Not in /opt/java: this image has its JDK there.
 RUN /java.sh /runtime
@@ -14,6 +14,7 @@ COPY --from=system /system /
 COPY --from=java /runtime /opt/java
 ENV PATH=/opt/java/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8
 
+# With the oldest Java that the programs support.
 FROM eclipse-temurin:17-jdk AS build
 WORKDIR /src
 COPY . .
@@ -37,7 +38,8 @@ ENTRYPOINT ["/daprd"]
 
 FROM base AS service
 ENV HOME=/home/inlay
-ENTRYPOINT ["java", "-XX:SharedArchiveFile=/app/service.jsa", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-jar", "/app/service.jar"]
+ENTRYPOINT ["java", "-XX:SharedArchiveFile=/app/service.jsa", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
+    "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-jar", "/app/service.jar"]
 
 FROM service AS order-service
 RUN --mount=type=tmpfs,target=/tmp --mount=from=build,source=/src,target=/src \

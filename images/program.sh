@@ -10,7 +10,7 @@ work=$(mktemp -d)
 # archive JAR CLASSES     makes JAR's archive beside it
 archive() {
   java -Xshare:dump -XX:SharedClassListFile="$2" -XX:SharedArchiveFile="${1%.jar}.jsa" -XX:+UseSerialGC \
-    -Xlog:disable -Xlog:all=error:stderr -jar "$1" >/dev/null
+    --enable-native-access=ALL-UNNAMED -Xlog:disable -Xlog:all=error:stderr -jar "$1" >/dev/null
 }
 
 # A container whose root file system is read-only has no place to unpack native libraries.
@@ -23,7 +23,9 @@ native_libraries() {
     exit 1
     ;;
   esac
-  unzip -q "$1" "META-INF/native/libnetty_*_$netty.so" "org/sqlite/native/Linux/$sqlite/*" -d "$work"
+  unzip -q "$1" "org/sqlite/native/Linux/$sqlite/*" -d "$work"
+  # 11 means that the jar has none for this processor. Netty then uses NIO.
+  unzip -q "$1" "META-INF/native/libnetty_*_$netty.so" -d "$work" || [ $? -eq 11 ]
   mkdir "$2"
   find "$work" -name '*.so' -exec cp {} "$2" \;
   rm -rf "$(dirname "$2")/modules/aes/linux-$foreign"

@@ -83,7 +83,7 @@ make_archive() {
   {
     grep -v '^@lambda-form-invoker' "$2" >"$unfinished.txt" &&
       "$JAVA_HOME/bin/java" -Xshare:dump -XX:SharedClassListFile="$unfinished.txt" -XX:SharedArchiveFile="$unfinished.jsa" \
-        -XX:+UseSerialGC -Xlog:disable -cp "$1" &&
+        -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Xlog:disable -cp "$1" &&
       mv -f "$unfinished.jsa" "${1%.jar}.jsa"
   } >/dev/null 2>&1 </dev/null || :
   rm -f "$unfinished.txt" "$unfinished.jsa"
@@ -115,7 +115,8 @@ start_cli() {
   has_archive "$jar" || make_cli_archive "$jar"
   terminal=false
   if [ -t 1 ]; then terminal=true; fi
-  exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto \
+  exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto --enable-native-access=ALL-UNNAMED \
+    -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
     -XX:SharedArchiveFile="${jar%.jar}.jsa" -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off:stderr \
     "-Dinlay.user-lc-all=$user_lc_all" "-Dinlay.terminal=$terminal" "-Dinlay.control-plane=$control_plane" \
     "-Dinlay.sidecar=$sidecar" "-Dinlay.checkout=$checkout" -jar "$jar" "$@"

@@ -140,6 +140,7 @@
       <arg value="-XX:SharedClassListFile=${files}.classlist"/>
       <arg value="-XX:SharedArchiveFile=${files}.jsa"/>
       <arg value="-XX:+UseSerialGC"/>
+      <arg value="--enable-native-access=ALL-UNNAMED"/>
       <arg value="-Xlog:disable"/>
       <arg value="-Xlog:all=error:stderr"/>
       <arg value="-jar"/>

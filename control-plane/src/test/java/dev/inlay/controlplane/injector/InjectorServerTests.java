@@ -46,7 +46,6 @@ import reactor.netty.resources.LoopResources;
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class InjectorServerTests {
 
     private static final String WEBHOOK = "dapr-sidecar-injector";

@@ -26,7 +26,6 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 
 @EnableKubernetesMockClient(crud = true, https = false)
 @Tag("slow")
-@Tag("boot4")
 class LeaderElectionTests {
 
     private static final String NAMESPACE = "dapr-system";

@@ -24,7 +24,6 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class ResourceCheckerTests {
 
     KubernetesClient client;

@@ -21,7 +21,6 @@ import reactor.test.StepVerifier;
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class ResourceStreamTests {
 
     KubernetesClient client;

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class ServiceControllersTests {
 
     KubernetesClient client;

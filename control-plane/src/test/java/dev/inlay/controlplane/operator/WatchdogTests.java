@@ -23,7 +23,6 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 @EnableKubernetesMockClient(crud = true, https = false)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class WatchdogTests {
 
     KubernetesClient client;

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 @EnableKubernetesMockClient(crud = true)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class DeletedNamespacesTests {
 
     static KubernetesClient client;

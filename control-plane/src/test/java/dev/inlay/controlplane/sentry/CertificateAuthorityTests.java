@@ -36,7 +36,6 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 /** The root certificate is kept, whatever happens to the Secret and the ConfigMap that store it. */
 @EnableKubernetesMockClient(crud = true, https = false)
 @Tag("slow")
-@Tag("boot4")
 class CertificateAuthorityTests {
 
     private static final String NAMESPACE = "dapr-system";

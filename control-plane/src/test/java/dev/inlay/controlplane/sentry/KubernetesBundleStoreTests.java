@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(crud = true, https = false)
 @Tag("slow")
-@Tag("boot4")
 class KubernetesBundleStoreTests {
 
     private static final String NAMESPACE = "dapr-system";

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 @EnableKubernetesMockClient(https = false)
 @Tag("slow")
-@Tag("boot4")
 class KubernetesValidatorTests {
 
     private static final SpiffeId SENTRY = new SpiffeId("cluster.local", "dapr-system", "dapr-sentry");

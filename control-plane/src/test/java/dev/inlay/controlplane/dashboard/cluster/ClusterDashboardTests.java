@@ -42,7 +42,6 @@ import reactor.netty.resources.LoopResources;
  */
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
-@Tag("boot4")
 class ClusterDashboardTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

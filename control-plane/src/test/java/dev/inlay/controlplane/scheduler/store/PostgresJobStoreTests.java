@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
 @Tag("slow")
-@Tag("boot4")
 class PostgresJobStoreTests extends FailedTriggerRules {
 
     private final List<JdbcJobStore> stores = new ArrayList<>();

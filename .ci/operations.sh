@@ -30,3 +30,20 @@ prepare_operations() {
   fi
   export API_SERVER_PAUSE="$kill -STOP $server" API_SERVER_RESUME="$kill -CONT $server"
 }
+
+# Builds the images of the release that ReleaseUpgradeTests begins with, and gives them to the cluster.
+load_release_images() {
+  local release=89d4ba38 images
+  local with_tag=("${beside_docker[@]}" env "TAG=release-$release")
+  mkdir "$work/release"
+  git archive $release | tar -x -C "$work/release"
+  quietly "${with_tag[@]}" env -C "$work/release" docker buildx bake --load
+  images=$("${with_tag[@]}" .ci/image_names.sh)
+  # shellcheck disable=SC2086 # a list of names
+  if [ -d "$work/cluster" ]; then
+    "${beside_docker[@]}" docker save -o "$work/images.tar" $images
+    quietly ctr -a "$work/cluster/run/containerd.sock" -n k8s.io images import "$work/images.tar"
+  else
+    quietly images/load.sh $images
+  fi
+}

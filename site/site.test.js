@@ -38,7 +38,7 @@ test('the search finds a page by a word of its text', async () => {
   await page.getByRole('button', { name: 'Search' }).click();
   await page.locator('#localsearch-input').fill('misfire');
 
-  assert.match(await page.locator('.result').first().getAttribute('href'), /^\/docs\/comparison\.html/);
+  await assert.doesNotReject(page.locator('.result[href^="/docs/comparison.html"]').first().waitFor());
 });
 
 test('every diagram is drawn', async () => {

@@ -1,3 +1,0 @@
-package dev.inlay.docs.clients;
-
-record Parcel(String address, int weight) {}

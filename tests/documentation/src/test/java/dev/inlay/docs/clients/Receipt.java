@@ -1,3 +1,0 @@
-package dev.inlay.docs.clients;
-
-record Receipt(String number) {}

@@ -46,7 +46,7 @@
           <systemPropertyVariables>
             <inlay.root>${maven.multiModuleProjectDirectory}</inlay.root>
             <inlay.version>${project.version}</inlay.version>
-            <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+            <spring-boot.version>${spring-boot4.version}</spring-boot.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -40,7 +40,7 @@ class DeployedLibrariesTests {
                 <repository><id>inlay</id><url>%s</url></repository>
               </repositories>
               <dependencies>
-                <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
+                <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
                 %s
               </dependencies>
               <build>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inlay.architecture.SettingsTables.Row;
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.MetadataField;
 import java.io.IOException;
@@ -16,8 +17,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +40,7 @@ class ReferencePagesTests {
                 .sorted(Comparator.comparing(ComponentFactory::type))
                 .toList();
         assertThat(factories).extracting(ComponentFactory::type).contains("state.redis", "secretstores.local.file");
-        Properties meanings = meanings();
+        Map<String, String> settings = SettingsTables.of(rows(factories));
 
         check(
                 "components.md",
@@ -51,7 +56,7 @@ class ReferencePagesTests {
                         All bindings know [`direction`, `route` and `deadLetterBinding`](../bindings.md#types).
                         """
                         + factories.stream()
-                                .map(factory -> section(factory, factories, meanings))
+                                .map(factory -> section(factory, factories, settings))
                                 .collect(Collectors.joining()));
     }
 
@@ -63,22 +68,35 @@ class ReferencePagesTests {
         return meanings;
     }
 
-    private static String section(ComponentFactory factory, List<ComponentFactory> all, Properties meanings) {
-        for (ComponentFactory original : all) {
-            if (original.getClass() == factory.getClass().getSuperclass()
-                    && original.fields().equals(factory.fields())) {
-                return "\n## %s\n\nAnother name of [`%s`](#%s).\n"
-                        .formatted(
-                                factory.type(), original.type(), original.type().replace(".", ""));
+    private static NavigableMap<String, List<Row>> rows(List<ComponentFactory> factories) throws IOException {
+        Properties meanings = meanings();
+        NavigableMap<String, List<Row>> rows = new TreeMap<>();
+        for (ComponentFactory factory : factories) {
+            if (originalOf(factory, factories).isEmpty()) {
+                rows.put(
+                        factory.type(),
+                        factory.fields().stream()
+                                .map(field -> row(field, meaning(factory.type(), field.name(), meanings)))
+                                .toList());
             }
         }
-        String rows = factory.fields().stream()
-                .map(field -> row(field, meaning(factory.type(), field.name(), meanings)))
-                .collect(Collectors.joining());
-        return "\n## " + factory.type() + "\n\n"
-                + (rows.isEmpty()
-                        ? "No settings.\n"
-                        : "| name | value | default | meaning |\n|---|---|---|---|\n" + rows);
+        return rows;
+    }
+
+    /** The type of which this type is only another name. */
+    private static Optional<String> originalOf(ComponentFactory factory, List<ComponentFactory> all) {
+        return all.stream()
+                .filter(original -> original.getClass() == factory.getClass().getSuperclass()
+                        && original.fields().equals(factory.fields()))
+                .map(ComponentFactory::type)
+                .findFirst();
+    }
+
+    private static String section(ComponentFactory factory, List<ComponentFactory> all, Map<String, String> settings) {
+        return "\n## " + factory.type() + "\n"
+                + originalOf(factory, all)
+                        .map(original -> "\nAnother name of " + SettingsTables.link(original) + ".\n")
+                        .orElseGet(() -> settings.get(factory.type()));
     }
 
     private static String meaning(String type, String field, Properties meanings) {
@@ -90,7 +108,7 @@ class ReferencePagesTests {
         return meaning;
     }
 
-    private static String row(MetadataField field, String meaning) {
+    private static Row row(MetadataField field, String meaning) {
         String value = field.allowed().isEmpty()
                 ? field.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
                 : field.allowed().stream()
@@ -98,9 +116,10 @@ class ReferencePagesTests {
                         .map(ReferencePagesTests::code)
                         .collect(Collectors.joining(", "));
         String standard = field.defaultValue();
-        return String.format(
+        String text = String.format(
                 "| `%s` | %s | %s | %s |\n",
                 field.name(), value, field.required() ? "required" : standard == null ? "" : code(standard), meaning);
+        return new Row(field.name(), text);
     }
 
     @Test

@@ -15,7 +15,7 @@ class MavenTests {
         try (Reader reader = new Reader(folder)) {
             reader.follow(1, 7);
             reader.awaitLog(
-                    "Data: state of 'statestore' in sqlite at \\S*\\.inlay",
+                    "Data: state of 'statestore' in .*\\.inlay/state/shop\\.db",
                     "Cluster: none, so this instance",
                     "Registered: workflows OrderWorkflow; actors Product; topics orders");
             DashboardStep.follow(reader);

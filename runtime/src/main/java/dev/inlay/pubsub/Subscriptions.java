@@ -12,7 +12,6 @@ import dev.inlay.message.InvokeRequest;
 import dev.inlay.message.InvokeResponse;
 import dev.inlay.message.MessageBody;
 import dev.inlay.message.MessageHeaders;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -360,7 +359,7 @@ final class Subscriptions implements TopicRegistry {
         }
         return response.body().toBytes(MAX_DOCUMENT).map(bytes -> {
             // Some applications report an unknown path or a missing login with status 200 and an object.
-            if (new String(bytes, StandardCharsets.UTF_8).stripLeading().startsWith("{")) {
+            if (beginsWithObject(bytes)) {
                 LOG.info(
                         "The application lists no subscriptions: GET /dapr/subscribe responded with a JSON object, not an array");
                 return List.of();
@@ -368,6 +367,15 @@ final class Subscriptions implements TopicRegistry {
             List<Object> document = AppJson.decode(bytes, DOCUMENT.type());
             return document == null ? List.of() : read(document, true);
         });
+    }
+
+    private static boolean beginsWithObject(byte[] json) {
+        for (byte each : json) {
+            if (!Character.isWhitespace(each)) {
+                return each == '{';
+            }
+        }
+        return false;
     }
 
     private List<Subscription> read(List<Object> document, boolean needsPath) {

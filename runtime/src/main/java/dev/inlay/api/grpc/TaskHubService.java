@@ -195,8 +195,8 @@ final class TaskHubService {
                     case EXISTS -> Status.ALREADY_EXISTS;
                     case NOT_COMPLETED, ENDED, STALLED -> Status.FAILED_PRECONDITION;
                     case INBOX_FULL -> Status.RESOURCE_EXHAUSTED;
-                    case INVALID ->
-                        WorkflowOperations.isDenial(error) ? Status.PERMISSION_DENIED : Status.INVALID_ARGUMENT;
+                    case INVALID -> Status.INVALID_ARGUMENT;
+                    case DENIED -> Status.PERMISSION_DENIED;
                     case RETRY -> Status.UNAVAILABLE;
                 };
         return status.withDescription(Refusal.messageOf(error)).asRuntimeException();
@@ -234,9 +234,9 @@ final class TaskHubService {
         if (request.hasOutput()) {
             event.setInput(request.getOutput());
         }
-        return workflowsOf(request)
-                .terminate(request.getInstanceId(), event.build())
-                .then(workflowsOf(request).awaitUnlessPurged(request.getInstanceId(), Workflows::hasEnded))
+        WorkflowOperations target = workflowsOf(request);
+        return target.terminate(request.getInstanceId(), event.build())
+                .then(target.awaitUnlessPurged(request.getInstanceId(), Workflows::hasEnded))
                 .thenReturn(TerminateResponse.getDefaultInstance());
     }
 
@@ -245,9 +245,9 @@ final class TaskHubService {
         if (!request.getReason().getValue().isEmpty()) {
             event.setInput(request.getReason());
         }
-        return workflowsOf(request)
-                .suspend(request.getInstanceId(), event.build())
-                .then(awaitStatus(request, request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_SUSPENDED))
+        WorkflowOperations target = workflowsOf(request);
+        return target.suspend(request.getInstanceId(), event.build())
+                .then(awaitStatus(target, request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_SUSPENDED))
                 .thenReturn(SuspendResponse.getDefaultInstance());
     }
 
@@ -256,15 +256,14 @@ final class TaskHubService {
         if (!request.getReason().getValue().isEmpty()) {
             event.setInput(request.getReason());
         }
-        return workflowsOf(request)
-                .resume(request.getInstanceId(), event.build())
-                .then(awaitStatus(request, request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING))
+        WorkflowOperations target = workflowsOf(request);
+        return target.resume(request.getInstanceId(), event.build())
+                .then(awaitStatus(target, request.getInstanceId(), OrchestrationStatus.ORCHESTRATION_STATUS_RUNNING))
                 .thenReturn(ResumeResponse.getDefaultInstance());
     }
 
-    private Mono<Void> awaitStatus(Message request, String instanceId, OrchestrationStatus wanted) {
-        return workflowsOf(request)
-                .awaitUnlessPurged(
+    private static Mono<Void> awaitStatus(WorkflowOperations target, String instanceId, OrchestrationStatus wanted) {
+        return target.awaitUnlessPurged(
                         instanceId, status -> status.getRuntimeStatus() == wanted || Workflows.hasEnded(status))
                 .then();
     }

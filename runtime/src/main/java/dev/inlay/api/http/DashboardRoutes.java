@@ -73,7 +73,11 @@ final class DashboardRoutes {
         List<HttpBlock> blocks = HttpBlocks.of(backend);
         RuntimeEndpoints runtime = new RuntimeEndpoints(backend, blocks);
         List<Route> routes = Stream.of(
-                        runtime.publicRoutes(), runtime.protectedRoutes(), HttpBlocks.routes(backend.app(), blocks))
+                        runtime.publicRoutes(),
+                        runtime.protectedRoutes(),
+                        blocks.stream()
+                                .flatMap(block -> block.routes().stream())
+                                .toList())
                 .flatMap(List::stream)
                 .filter(route -> NAMES.contains(route.name()) || (withCommands && COMMAND_NAMES.contains(route.name())))
                 // A viewer of this application must not act on another one with this application's identity.

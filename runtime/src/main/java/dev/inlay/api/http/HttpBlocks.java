@@ -2,7 +2,6 @@ package dev.inlay.api.http;
 
 import dev.inlay.api.ApiBackend;
 import dev.inlay.component.AppIdentity;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The building blocks of the HTTP API. */
@@ -34,12 +33,10 @@ final class HttpBlocks {
 
     /** The routes as they are served. */
     static List<Route> routes(AppIdentity self, List<HttpBlock> blocks) {
-        List<Route> routes = new ArrayList<>();
-        for (HttpBlock block : blocks) {
-            for (Route route : block.routes()) {
-                routes.add(block instanceof WorkflowEndpoints ? route : OwnWorkflowsEndpoint.guard(self, route));
-            }
-        }
-        return routes;
+        return blocks.stream()
+                .flatMap(block -> block.routes().stream())
+                .map(route ->
+                        route.kind() == Route.Kind.CROSS_APPLICATION ? route : OwnWorkflowsEndpoint.guard(self, route))
+                .toList();
     }
 }

@@ -51,12 +51,7 @@ final class InvokeEndpoint implements HttpBlock {
     }
 
     Mono<InvokeResponse> answer(InvokeRequest request) {
-        if (!request.headers().contains(InvokeTarget.APP_ID_HEADER)
-                && MISSING_ROUTES.matcher(request.method()).lookingAt()) {
-            request.body().release();
-            throw missing.unimplemented();
-        }
-        InvokeTarget target = InvokeTarget.of(request);
+        InvokeTarget target = targetOf(request);
         refuseWebSocket(request.headers());
         InvokeRequest call = new InvokeRequest(
                 target.appId(),
@@ -66,6 +61,16 @@ final class InvokeEndpoint implements HttpBlock {
                 TraceHeaders.withTraceParent(withoutTarget(request.headers())),
                 request.body());
         return invoke.exchange(call).onErrorMap(error -> failed(target, error));
+    }
+
+    /** The missing routes are not in the route table, because with an app id their paths belong to that application. */
+    private InvokeTarget targetOf(InvokeRequest request) {
+        try {
+            return InvokeTarget.of(request);
+        } catch (InlayException noTarget) {
+            request.body().release();
+            throw MISSING_ROUTES.matcher(request.method()).lookingAt() ? missing.unimplemented() : noTarget;
+        }
     }
 
     /** Other upgrades, as to h2c, are offers: their clients go on without them. */

@@ -31,7 +31,9 @@ record Route(
     enum Kind {
         NORMAL,
         /** Always enabled, and needs no token. */
-        HEALTH_CHECK
+        HEALTH_CHECK,
+        /** Can name another application, and then acts on the workflows of that one. */
+        CROSS_APPLICATION
     }
 
     /** Creates a route from its verbs, separated by spaces, and its whole path. */

@@ -96,6 +96,7 @@ final class WorkflowAdminCalls {
                     case NOT_FOUND -> 404;
                     case EXISTS, NOT_COMPLETED, ENDED, STALLED -> 409;
                     case INVALID -> 400;
+                    case DENIED -> 403;
                     case INBOX_FULL -> 429;
                     case RETRY -> 503;
                 };

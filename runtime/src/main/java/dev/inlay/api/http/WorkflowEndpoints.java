@@ -46,16 +46,19 @@ final class WorkflowEndpoints implements HttpBlock {
         for (String version : VERSIONS) {
             String workflow = version + "/workflows/{workflowComponent}/";
             String instance = workflow + "{instanceID}";
-            routes.add(Route.of("GetWorkflow", "GET", instance, this::get));
-            routes.add(Route.of("RaiseEventWorkflow", "POST", instance + "/raiseEvent/{eventName}", this::raise));
-            routes.add(Route.of("StartWorkflow", "POST", workflow + "{workflowName}/start", this::start));
-            routes.add(Route.of("PauseWorkflow", "POST", instance + "/pause", change(WorkflowCalls::pause)));
-            routes.add(Route.of("ResumeWorkflow", "POST", instance + "/resume", change(WorkflowCalls::resume)));
-            routes.add(
-                    Route.of("TerminateWorkflow", "POST", instance + "/terminate", change(WorkflowCalls::terminate)));
-            routes.add(Route.of("PurgeWorkflow", "POST", instance + "/purge", change(WorkflowCalls::purge)));
+            routes.add(route("GetWorkflow", "GET", instance, this::get));
+            routes.add(route("RaiseEventWorkflow", "POST", instance + "/raiseEvent/{eventName}", this::raise));
+            routes.add(route("StartWorkflow", "POST", workflow + "{workflowName}/start", this::start));
+            routes.add(route("PauseWorkflow", "POST", instance + "/pause", change(WorkflowCalls::pause)));
+            routes.add(route("ResumeWorkflow", "POST", instance + "/resume", change(WorkflowCalls::resume)));
+            routes.add(route("TerminateWorkflow", "POST", instance + "/terminate", change(WorkflowCalls::terminate)));
+            routes.add(route("PurgeWorkflow", "POST", instance + "/purge", change(WorkflowCalls::purge)));
         }
         return routes;
+    }
+
+    private static Route route(String name, String verb, String pattern, Endpoint endpoint) {
+        return Route.of(name, verb, pattern, Route.Kind.CROSS_APPLICATION, endpoint);
     }
 
     /** @param inBody the app ids that the call has beside those of its query */

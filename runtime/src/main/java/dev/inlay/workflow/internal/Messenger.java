@@ -92,7 +92,7 @@ final class Messenger {
      * policy takes it only from a reminder.
      */
     private boolean needsReminder(String appId, Throwable failure) {
-        return WorkflowAccess.isDenial(failure)
+        return Refusal.of(failure) == Refusal.DENIED
                 || (!isOwn(appId) && hasNoHost(failure) && reminders.reachOtherApplications());
     }
 

@@ -34,8 +34,8 @@ final class PeerFailures {
                 switch (refused.refusal()) {
                     // daprd repeats a call after this code only.
                     case RETRY -> Status.Code.UNAVAILABLE;
-                    case INVALID ->
-                        WorkflowAccess.isDenial(error) ? Status.Code.PERMISSION_DENIED : Status.Code.INVALID_ARGUMENT;
+                    case INVALID -> Status.Code.INVALID_ARGUMENT;
+                    case DENIED -> Status.Code.PERMISSION_DENIED;
                     case NOT_FOUND -> isRerun(method) ? Status.Code.NOT_FOUND : null;
                     case EXISTS -> isRerun(method) ? Status.Code.ALREADY_EXISTS : null;
                     default -> null;
@@ -51,13 +51,13 @@ final class PeerFailures {
         }
         String text = String.valueOf(peer.description());
         String retry = Refusal.RETRY.ending();
+        String denied = Refusal.DENIED.ending();
         return switch (peer.toStatusException().getStatus().getCode()) {
             case UNAVAILABLE ->
                 text.contains(retry) ? Refusal.RETRY.exception(text.substring(0, text.indexOf(retry)), error) : error;
             case PERMISSION_DENIED ->
-                text.contains(WorkflowAccess.DENIED)
-                        ? new WorkflowException(
-                                Refusal.INVALID, text.substring(text.indexOf(WorkflowAccess.DENIED)), error)
+                text.contains(denied)
+                        ? new WorkflowException(Refusal.DENIED, text.substring(text.indexOf(denied)), error)
                         : error;
             case INVALID_ARGUMENT -> new WorkflowException(Refusal.INVALID, text, error);
             // daprd also passes on these two codes from its scheduler and from pluggable stores.

@@ -5,6 +5,7 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.protocol.internal.workflow.WorkflowMetadata;
 import dev.inlay.workflow.internal.core.Arrival;
+import dev.inlay.workflow.internal.core.Refusal;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import reactor.core.publisher.Flux;
@@ -72,7 +73,7 @@ record RemoteWorkflows(
     public Mono<WorkflowMetadata> awaitUnlessPurged(String instanceId, Predicate<WorkflowMetadata> condition) {
         return ClientRetries.firstUnlessPurged(
                         messenger.status(appId, instanceId), poll -> statuses(instanceId, poll), condition)
-                .onErrorComplete(WorkflowAccess::isDenial);
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.DENIED);
     }
 
     private Flux<WorkflowMetadata> statuses(String instanceId, Mono<WorkflowMetadata> poll) {

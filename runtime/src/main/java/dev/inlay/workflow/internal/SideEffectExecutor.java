@@ -90,7 +90,7 @@ final class SideEffectExecutor {
         return limit.apply(Handoff.leaveThread(time.detachedScheduler()).then(Mono.defer(() -> call(sideEffect))))
                 .then(Mono.<HistoryEvent>empty())
                 .onErrorResume(
-                        error -> sideEffect.beginsTask() && WorkflowAccess.isDenial(error),
+                        error -> sideEffect.beginsTask() && Refusal.of(error) == Refusal.DENIED,
                         denied -> Mono.just(Events.refused(event, WorkflowAccess.FAILURE, time.now())))
                 .onErrorResume(
                         error -> sideEffect.kind() == SideEffect.Kind.START_CHILD && !Messenger.isTransient(error),
@@ -164,7 +164,7 @@ final class SideEffectExecutor {
                         child.appId(),
                         child.event().getChildWorkflowInstanceCreated().getInstanceId(),
                         new Arrival(termination, 0, child.run().executionId()))
-                .onErrorComplete(error -> Refusal.of(error) == Refusal.INVALID);
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.INVALID || Refusal.of(error) == Refusal.DENIED);
     }
 
     /**

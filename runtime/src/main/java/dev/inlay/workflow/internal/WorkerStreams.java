@@ -85,18 +85,19 @@ public final class WorkerStreams implements Worker {
 
     private record Key(String instanceId, int taskId) {}
 
+    private sealed interface Work {}
+
+    private record StepWork(WorkflowTask task) implements Work {}
+
+    private record ActivityWork(Activity activity) implements Work {}
+
     private static final class Item {
 
         final Key key;
         final String name;
         final String token;
 
-        /** Null for an activity. */
-        final @Nullable WorkflowTask step;
-
-        /** Null for a step. */
-        final @Nullable Activity activity;
-
+        final Work work;
         final MonoSink<Message> caller;
 
         /** The workers that do not know its name. */
@@ -106,15 +107,8 @@ public final class WorkerStreams implements Worker {
 
         @Nullable WorkerStream stream;
 
-        Item(
-                Key key,
-                String name,
-                String token,
-                @Nullable WorkflowTask step,
-                @Nullable Activity activity,
-                MonoSink<Message> caller) {
-            this.step = step;
-            this.activity = activity;
+        Item(Key key, String name, String token, Work work, MonoSink<Message> caller) {
+            this.work = work;
             this.name = name;
             this.key = key;
             this.token = token;
@@ -188,8 +182,8 @@ public final class WorkerStreams implements Worker {
                 .filter(item -> item.stream == stream)
                 .toList()) {
             lost.add(unanswered.key);
-            if (unanswered.activity != null) {
-                orphans.add(unanswered.activity, unanswered.token);
+            if (unanswered.work instanceof ActivityWork orphan) {
+                orphans.add(orphan.activity(), unanswered.token);
             }
             queue.add(unanswered);
             forget(unanswered);
@@ -201,20 +195,21 @@ public final class WorkerStreams implements Worker {
     @Override
     public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
         Run run = workflowTask.run();
-        return Mono.defer(() -> run(new Key(run.instanceId(), OF_WORKFLOW), run.name(), workflowTask.copy(), null))
+        return Mono.defer(() ->
+                        run(new Key(run.instanceId(), OF_WORKFLOW), run.name(), new StepWork(workflowTask.copy())))
                 .cast(WorkflowResponse.class);
     }
 
     @Override
     public Mono<ActivityResponse> run(Activity activity) {
         Key key = new Key(activity.instanceId(), activity.task().getEventId());
-        return run(key, activity.task().getTaskScheduled().getName(), null, activity)
+        return run(key, activity.task().getTaskScheduled().getName(), new ActivityWork(activity))
                 .cast(ActivityResponse.class);
     }
 
-    private Mono<Message> run(Key key, String name, @Nullable WorkflowTask step, @Nullable Activity activity) {
+    private Mono<Message> run(Key key, String name, Work work) {
         return Mono.create(caller -> {
-            Item item = new Item(key, name, tokenPrefix + tokens.incrementAndGet(), step, activity, caller);
+            Item item = new Item(key, name, tokenPrefix + tokens.incrementAndGet(), work, caller);
             caller.onCancel(() -> {
                 item.isCancelled = true;
                 serial.execute(() -> cancelled(item));
@@ -274,17 +269,17 @@ public final class WorkerStreams implements Worker {
         item.stream = stream;
         sentByToken.put(item.token, item);
         sentByKey.put(item.key, item);
-        if (item.step != null) {
-            stream.send(item.step, item.token);
-        } else {
-            stream.send(Objects.requireNonNull(item.activity), item.token);
+        if (item.work instanceof StepWork step) {
+            stream.send(step.task(), item.token);
+        } else if (item.work instanceof ActivityWork work) {
+            stream.send(work.activity(), item.token);
         }
         return true;
     }
 
     private @Nullable WorkerStream chooseFor(Item item) {
         for (WorkerStream stream : streams) {
-            if (item.step != null && stream.hasHistoryOf(item.key.instanceId()) && item.fits(stream)) {
+            if (item.work instanceof StepWork && stream.hasHistoryOf(item.key.instanceId()) && item.fits(stream)) {
                 return stream;
             }
         }
@@ -327,8 +322,8 @@ public final class WorkerStreams implements Worker {
                 awaitEcho(key);
             }
             forget(item);
-            if (item.step != null && response instanceof WorkflowResponse decision) {
-                Objects.requireNonNull(item.stream).replied(item.step, decision);
+            if (item.work instanceof StepWork step && response instanceof WorkflowResponse decision) {
+                Objects.requireNonNull(item.stream).replied(step.task(), decision);
             }
             boolean isPassedOn = UnknownNames.isIn(response, item.name) && passOn(item);
             send();

@@ -27,10 +27,8 @@ import reactor.core.publisher.Mono;
  */
 final class WorkflowAccess {
 
-    /** The beginning of every denial, and all that the history of the caller says. */
-    static final String DENIED = "access denied by workflow access policy";
-
-    static final TaskFailureDetails FAILURE = Events.failure(Events.DENIED, DENIED);
+    /** All that the history of the caller says about a denial. */
+    static final TaskFailureDetails FAILURE = Events.failure(Events.DENIED, Refusal.DENIED.ending());
 
     private static final Logger LOG = LoggerFactory.getLogger("dapr.acl.workflow");
 
@@ -51,13 +49,9 @@ final class WorkflowAccess {
         this.listener = listener;
     }
 
-    static boolean isDenial(Throwable error) {
-        return Refusal.of(error) == Refusal.INVALID && Refusal.messageOf(error).startsWith(DENIED);
-    }
-
     private static WorkflowException denial(String reason) {
         LOG.warn("A workflow access policy has denied a call: {}", reason);
-        return new WorkflowException(Refusal.INVALID, DENIED + ": " + reason, null);
+        return new WorkflowException(Refusal.DENIED, Refusal.DENIED.ending() + ": " + reason, null);
     }
 
     /** Only this application may pass on its reminders, because they can hold results. */

@@ -20,11 +20,6 @@ import reactor.core.publisher.Mono;
  */
 public interface WorkflowOperations {
 
-    /** Whether the access policy of another application has refused the call. */
-    static boolean isDenial(Throwable error) {
-        return WorkflowAccess.isDenial(error);
-    }
-
     /** Returns the instance id, which is a random one if the request has none. */
     Mono<String> start(CreateInstanceRequest request);
 

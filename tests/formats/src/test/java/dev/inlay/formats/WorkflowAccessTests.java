@@ -22,6 +22,7 @@ import dev.inlay.protocol.internal.workflow.RerunWorkflowFromEventRequest;
 import dev.inlay.testkit.redis.EmbeddedRedis;
 import dev.inlay.workflow.internal.WorkflowOperations;
 import dev.inlay.workflow.internal.Workflows;
+import dev.inlay.workflow.internal.core.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +104,7 @@ class WorkflowAccessTests {
     }
 
     private static void assertDenied(Mono<?> call) {
-        assertThatThrownBy(() -> call.block(LIMIT)).matches(WorkflowOperations::isDenial);
+        assertThatThrownBy(() -> call.block(LIMIT)).matches(error -> Refusal.of(error) == Refusal.DENIED);
     }
 
     private String remote(WorkflowCalls shop) {

@@ -15,6 +15,8 @@ public enum Refusal {
     STALLED("workflow is stalled"),
     INBOX_FULL("too many events are waiting for the workflow"),
     INVALID("the request is invalid"),
+    /** Unlike the other messages, that of a denial begins with these words, as in Dapr. */
+    DENIED("access denied by workflow access policy"),
     /** Nothing speaks against another attempt. */
     RETRY("the workflow is not ready, try again");
 

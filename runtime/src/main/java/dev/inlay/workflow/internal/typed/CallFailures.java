@@ -44,7 +44,7 @@ final class CallFailures {
                         Reason.STALLED,
                         workflow + "is stalled (cure: see WorkflowInfo.stuckReason, or terminate it)",
                         cause);
-            case INVALID ->
+            case INVALID, DENIED ->
                 new WorkflowCallException(
                         Reason.INVALID, "a call of " + workflow + "is invalid: " + reason(cause), cause);
             case INBOX_FULL, RETRY ->

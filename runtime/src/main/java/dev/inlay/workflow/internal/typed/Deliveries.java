@@ -142,6 +142,7 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
         return refusal == Refusal.EXISTS
                 || refusal == Refusal.NOT_FOUND
                 || refusal == Refusal.ENDED
-                || refusal == Refusal.INVALID;
+                || refusal == Refusal.INVALID
+                || refusal == Refusal.DENIED;
     }
 }

@@ -35,7 +35,7 @@ final class MessagesRequest {
         this.request = request;
         this.omitted = omitted;
         String text = responseSchema(request);
-        this.schema = text == null ? null : JsonObjects.parse(text, "the response schema");
+        this.schema = text == null ? null : JsonObjects.schema(text, "the response schema");
         if (schema != null) {
             // An option for OpenAI, and no keyword of a schema.
             schema.remove("strict");

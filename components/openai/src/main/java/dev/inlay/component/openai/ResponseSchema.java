@@ -8,7 +8,7 @@ import java.util.Objects;
 record ResponseSchema(String name, boolean isStrict, Map<String, Object> keywords) {
 
     static ResponseSchema of(String text) {
-        Map<String, Object> schema = JsonObjects.parse(text, "the response schema");
+        Map<String, Object> schema = JsonObjects.schema(text, "the response schema");
         // Not the default, because the strict mode refuses optional properties.
         boolean isStrict = Objects.equals(schema.remove("strict"), true);
         // Dapr Agents puts the name into the schema, where it is no keyword.

@@ -73,8 +73,13 @@ record ResponsesRequest(ChatSettings settings, ConversationRequest request) {
             String call = Objects.requireNonNullElse(message.toolCallId(), "");
             return Stream.of(Map.of("type", "function_call_output", "call_id", call, "output", message.text()));
         }
-        Map<String, String> text =
-                Map.of("role", message.role().name().toLowerCase(Locale.ROOT), "content", message.text());
+        Map<String, String> text = new LinkedHashMap<>();
+        text.put("role", message.role().name().toLowerCase(Locale.ROOT));
+        text.put("content", message.text());
+        if (message.role() == Role.ASSISTANT) {
+            // Without the phase, a model may take its announcement of a call for its answer, and stop early.
+            text.put("phase", message.toolCalls().isEmpty() ? "final_answer" : "commentary");
+        }
         boolean hasOnlyCalls = message.text().isEmpty() && !message.toolCalls().isEmpty();
         return Stream.concat(
                 hasOnlyCalls ? Stream.empty() : Stream.of(text),

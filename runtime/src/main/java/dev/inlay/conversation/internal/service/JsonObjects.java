@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.RejectedPromptException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,28 @@ public final class JsonObjects {
         throw new RejectedPromptException(what + ": null (expected: a JSON object)");
     }
 
+    /** As {@link #parse}. Nulls are not sent, so {@code "const": null} becomes the equivalent {@code "enum": [null]}. */
+    public static Map<String, Object> schema(String text, String what) {
+        return withoutNullConstants(parse(text, what));
+    }
+
+    private static Map<String, Object> withoutNullConstants(Map<?, ?> schema) {
+        Map<String, Object> copy = withSubschemas(schema, JsonObjects::withoutNullConstants);
+        // Generators that write null for every unused keyword do so for enum, too.
+        if (copy.containsKey("const")
+                && copy.get("const") == null
+                && !copy.containsKey("enum")
+                && copy.getOrDefault("type", "null") instanceof String type
+                && type.equals("null")) {
+            copy.remove("const");
+            copy.put("enum", Collections.singletonList(null));
+        }
+        return copy;
+    }
+
     /** Services refuse the empty schema of a tool that has no arguments. */
     public static Map<String, Object> parameters(ConversationTool tool) {
-        Map<String, Object> schema = parse(tool.parameters(), "the parameters of the tool " + tool.name());
+        Map<String, Object> schema = schema(tool.parameters(), "the parameters of the tool " + tool.name());
         schema.putIfAbsent("type", "object");
         schema.putIfAbsent("properties", Map.of());
         return schema;

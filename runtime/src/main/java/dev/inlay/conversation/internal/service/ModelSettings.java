@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the metadata fields that all services have. No message shows a key, or a URL, which may contain one. */
 public final class ModelSettings {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ModelSettings.class);
     private static final Pattern KEY = Pattern.compile("\\p{Graph}+");
 
     private ModelSettings() {}
@@ -35,7 +38,15 @@ public final class ModelSettings {
     /** The environment variable wins over the field, as in Dapr. */
     public static String model(ComponentMetadata metadata, @Nullable String variable, String defaultModel) {
         String model = variable == null ? null : variable(variable);
-        return model != null ? model : Objects.requireNonNullElse(field(metadata, "model"), defaultModel);
+        String ofField = field(metadata, "model");
+        if (model != null && ofField != null && !model.equals(ofField) && !metadata.isDefaulted("model")) {
+            LOG.warn(
+                    "The environment variable {} replaces the configured model {} with {} (cure: unset the variable)",
+                    variable,
+                    ofField,
+                    model);
+        }
+        return model != null ? model : Objects.requireNonNullElse(ofField, defaultModel);
     }
 
     /** Only the manifest gives a key: one from the environment might belong to another service than the endpoint. */

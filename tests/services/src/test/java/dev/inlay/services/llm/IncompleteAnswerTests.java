@@ -5,11 +5,14 @@ import static dev.inlay.testkit.component.Calls.failureOf;
 import static dev.inlay.testkit.component.Calls.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.conversation.ConversationMessage;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationResponse;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.ToolCall;
+import dev.inlay.conversation.internal.PlainAnswers;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +81,18 @@ class IncompleteAnswerTests {
 
         assertThat(response.toolCalls()).isEmpty();
         assertThat(response.finishReason()).isEqualTo("content_filter");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"length, true", "stop, false"})
+    void a_text_without_its_finish_reason_is_reported_if_it_was_cut_off(String reason, boolean isReported) {
+        ConversationResponse response =
+                new ConversationResponse(ConversationMessage.assistant("The total"), reason, "m", null);
+
+        String log = ConsoleOutput.during(
+                () -> assertThat(PlainAnswers.textOf("llm", response)).isEqualTo("The total"));
+
+        assertThat(log.contains("raise maxTokens")).isEqualTo(isReported);
     }
 
     @Test

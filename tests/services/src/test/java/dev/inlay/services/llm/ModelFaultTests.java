@@ -117,6 +117,18 @@ class ModelFaultTests {
         }
 
         @Test
+        void the_service_can_ask_for_a_retry_and_forbid_one() {
+            service.respond(400, "{}", "x-should-retry", "true", "Retry-After", "1")
+                    .respond(500, "{}", "x-should-retry", "false");
+            CompletableFuture<ConversationResponse> call = start();
+            awaitPause(1);
+            clock.advanceTimeBy(Duration.ofSeconds(1));
+
+            assertThat(failureOf(Mono.fromFuture(call))).hasMessageContaining("status 500");
+            assertThat(service.requests()).hasSize(2);
+        }
+
+        @Test
         void an_overload_and_a_broken_connection_are_retried() {
             service.respond(529, "overloaded").disconnect();
 

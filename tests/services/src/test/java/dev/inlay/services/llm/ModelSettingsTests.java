@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.conversation.ConversationRequest;
+import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.LanguageModel;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.process.ChildProcess;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class ModelSettingsTests {
@@ -86,6 +89,22 @@ class ModelSettingsTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"openai", "anthropic"})
+    void a_property_that_must_be_null_keeps_that_rule(String type) {
+        try (ScriptedService service = new ScriptedService()) {
+            ConversationTool tool = new ConversationTool("clear", "", """
+                    {"properties": {"value": {"const": null}, "name": {"type": "string", "const": null}}}""");
+
+            await(service.model(type)
+                    .converse(ConversationRequest.of(user("Hi")).withTools(tool)));
+
+            JsonNode properties = service.last().body().findValue("properties");
+            assertThat(properties.get("value")).isEqualTo(ScriptedService.json("{\"enum\": [null]}"));
+            assertThat(properties.get("name").has("enum")).isFalse();
+        }
+    }
+
     @Test
     void the_environment_selects_models_but_gives_no_key_and_puts_no_prompt_into_a_log(@TempDir Path folder) {
         try (ScriptedService service = new ScriptedService()) {
@@ -108,7 +127,8 @@ class ModelSettingsTests {
                 child.handle().onExit().orTimeout(2, TimeUnit.MINUTES).join();
 
                 assertThat(String.join("\n", child.lines()))
-                        .contains("DEBUG", "3 answers")
+                        .contains("DEBUG", "3 answers", "OPENAI_MODEL replaces the configured model unused with first")
+                        .doesNotContain("ANTHROPIC_MODEL replaces")
                         .doesNotContain(PROMPT, KEY);
             }
             assertThat(service.requests())

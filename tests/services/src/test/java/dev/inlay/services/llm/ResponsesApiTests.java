@@ -82,6 +82,23 @@ class ResponsesApiTests {
     }
 
     @Test
+    void earlier_messages_of_the_model_have_their_phase() {
+        ToolCall call = new ToolCall("call_1", "time", "");
+        service.respond(400, REFERRAL).respond(200, EMPTY);
+
+        result(service.model("openai")
+                .converse(ConversationRequest.of(
+                                user("Time?"),
+                                assistant("I will look", call),
+                                toolResult(call, "noon"),
+                                assistant("Noon"),
+                                user("Thanks"))
+                        .withTools(TIME)));
+
+        assertThat(service.last().body().findValuesAsText("phase")).containsExactly("commentary", "final_answer");
+    }
+
+    @Test
     void azure_has_one_path_for_all_deployments() {
         LanguageModel model =
                 service.model("openai", "apiType", "azure", "apiVersion", "2025-04-01-preview", "model", "mine");

@@ -3,6 +3,7 @@ package dev.inlay.lock;
 import dev.inlay.error.InlayException;
 import dev.inlay.error.LockError;
 import dev.inlay.internal.failure.CallerErrors;
+import dev.inlay.lock.internal.CheckedLocks;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
@@ -12,7 +13,8 @@ import java.util.function.Function;
 import reactor.core.publisher.Mono;
 
 /** Waits for locks by polling, which is all that the holders behind Dapr's API allow: they announce no release. */
-record DefaultLockClient(Leases leases, TimeSource time, String storeName, Duration leaseTime) implements LockClient {
+record DefaultLockClient(Leases leases, TimeSource time, String storeName, Duration leaseTime, Mono<Void> check)
+        implements LockClient, CheckedLocks {
 
     static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
 
@@ -36,7 +38,7 @@ record DefaultLockClient(Leases leases, TimeSource time, String storeName, Durat
 
     @Override
     public Mono<HeldLock> tryLock(String resource) {
-        return leases.tryLock(storeName, resource, leaseTime)
+        return check.then(leases.tryLock(storeName, resource, leaseTime))
                 .onErrorMap(error -> CallerErrors.explain(
                         error, "acquire the lock '" + resource + "' in the lock store '" + storeName + "'"));
     }
@@ -67,7 +69,7 @@ record DefaultLockClient(Leases leases, TimeSource time, String storeName, Durat
 
     @Override
     public LockClient store(String name) {
-        return new DefaultLockClient(leases, time, Objects.requireNonNull(name, "name"), leaseTime);
+        return new DefaultLockClient(leases, time, Objects.requireNonNull(name, "name"), leaseTime, check);
     }
 
     @Override
@@ -75,7 +77,12 @@ record DefaultLockClient(Leases leases, TimeSource time, String storeName, Durat
         if (lease.compareTo(MIN_LEASE) < 0 || lease.compareTo(MAX_LEASE) > 0) {
             throw new IllegalArgumentException("the lease is " + lease + " (expected: from a second to a day)");
         }
-        return new DefaultLockClient(leases, time, storeName, lease);
+        return new DefaultLockClient(leases, time, storeName, lease, check);
+    }
+
+    @Override
+    public LockClient checkedBy(Mono<Void> other) {
+        return new DefaultLockClient(leases, time, storeName, leaseTime, other);
     }
 
     @Override

@@ -46,8 +46,8 @@ public final class LockBlock implements BuildingBlock<NoSettings> {
     public BlockInstance<NoSettings> create(BlockContext context, NoSettings settings) {
         StoreCalls calls = new StoreCalls(context.components(), context.policies(), context.telemetry());
         Leases leases = new Leases(calls, context.time());
-        LockClient client =
-                new DefaultLockClient(leases, context.time(), DEFAULT_STORE, DefaultLockClient.DEFAULT_LEASE);
+        LockClient client = new DefaultLockClient(
+                leases, context.time(), DEFAULT_STORE, DefaultLockClient.DEFAULT_LEASE, Mono.empty());
         return new Instance(List.of(client, calls), leases);
     }
 

@@ -15,9 +15,9 @@ class MavenTests {
         try (Reader reader = new Reader(folder)) {
             reader.follow(1, 7);
             reader.awaitLog(
-                    "Data: state of 'statestore' in .*\\.inlay/state/shop\\.db",
+                    "Data: state of 'statestore' in the SQLite file .*\\.inlay/state/shop\\.db",
                     "Cluster: none, so this instance",
-                    "Registered: workflows OrderWorkflow; actors Product; topics orders");
+                    "Registered: workflows Order; actors Product; jobs Invoices\\.write; topics orders");
             DashboardStep.follow(reader);
             reader.stopApplication();
             // Downloads the plugins that the other steps need, which may run without a network.

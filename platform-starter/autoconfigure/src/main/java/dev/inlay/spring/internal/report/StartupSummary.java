@@ -8,19 +8,21 @@ import dev.inlay.component.Component;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentLookup;
 import dev.inlay.internal.actor.InternalActorTypes;
+import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.Subscription;
 import dev.inlay.spring.internal.workflow.WorkflowType;
-import dev.inlay.spring.job.JobMethods;
 import dev.inlay.state.StateStore;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -68,11 +70,19 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     private static String place(String content, ComponentHandle<?> handle) {
         Component component = handle.ifReady();
         String address = component == null ? null : component.address();
-        String type = handle.context().type();
         return content + " of '" + handle.context().name() + "' in "
-                + type.substring(type.indexOf('.') + 1).replace("in-memory", "memory")
-                + (address == null ? "" : " at " + address)
-                + (component == null ? " (not connected)" : "");
+                + location(handle.context().type(), address) + (component == null ? " (not connected)" : "");
+    }
+
+    private static String location(String type, @Nullable String address) {
+        String product = type.substring(type.indexOf('.') + 1).replace("in-memory", "memory");
+        if (address == null) {
+            return product;
+        }
+        // An address such as "SQLite file /data/shop.db" names the product itself.
+        return address.toLowerCase(Locale.ROOT).startsWith(product + " ")
+                ? "the " + address
+                : product + " at " + address;
     }
 
     private static String cluster(InlayRuntime runtime) {
@@ -93,19 +103,16 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     private String registered(InlayRuntime runtime) {
         Map<String, Stream<String>> kinds = new LinkedHashMap<>();
         kinds.put(
-                "workflows", beans.getBeanProvider(WorkflowType.class).stream().map(each -> each.type()
-                        .getSimpleName()));
+                "workflows", beans.getBeanProvider(WorkflowType.class).stream().map(WorkflowType::name));
         kinds.put(
                 "actors",
                 runtime.client(RawActorClient.class).status().activeActors().keySet().stream()
                         .filter(type -> !InternalActorTypes.contains(type)));
-        kinds.put(
-                "scheduled jobs",
-                beans.getBeanProvider(JobMethods.class).stream().flatMap(jobs -> jobs.declared().keySet().stream()));
+        kinds.put("jobs", runtime.client(JobRegistry.class).methodNames().stream());
         kinds.put(
                 "topics",
                 runtime.client(RawPublishClient.class).subscriptions().stream().map(Subscription::topic));
-        StringJoiner all = new StringJoiner("; ").setEmptyValue("no workflow, actor, scheduled job or topic");
+        StringJoiner all = new StringJoiner("; ").setEmptyValue("no workflow, actor, job or topic");
         kinds.forEach((kind, found) -> {
             List<String> distinct = found.distinct().toList();
             if (!distinct.isEmpty()) {

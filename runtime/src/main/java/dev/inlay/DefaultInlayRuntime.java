@@ -9,6 +9,7 @@ import dev.inlay.block.ActorServices;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstances;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
@@ -58,7 +59,7 @@ import reactor.netty.resources.LoopResources;
  * <p>Invariants: components and clients exist from the beginning. The internal port is open only between {@link #serve}
  * and {@link #stopServing}.
  */
-final class DefaultInlayRuntime implements InlayRuntime {
+final class DefaultInlayRuntime implements InlayRuntime, InstanceSigns {
 
     /** The timeout for closing the event loops. They close immediately if nothing uses them. */
     private static final Duration EVENT_LOOPS_TIMEOUT = Duration.ofSeconds(2);
@@ -381,6 +382,13 @@ final class DefaultInlayRuntime implements InlayRuntime {
     @Override
     public @Nullable String secondInstanceWarning() {
         return topology.secondInstanceWarning();
+    }
+
+    @Override
+    public void seenInOutbox() {
+        if (topology instanceof StandaloneTopology standalone) {
+            standalone.sole().seenInOutbox();
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.inlay.time.TimeSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,8 @@ import reactor.core.publisher.Mono;
  * <p>An instance writes a token to one key, and then only reads it. If it finds the token of another, that one has written later, so it is
  * alive; the instance answers with a new token. Two instances thus keep overwriting each other, and a single one writes once. No clocks are
  * compared, and what a killed instance has left is overwritten unread.
+ *
+ * <p>Replicas with a SQLite file each never see each other's token. So signs of life from {@link #seenInOutbox} count, too.
  *
  * <p>Thread-safe: the rounds follow one another.
  */
@@ -51,6 +54,7 @@ final class SecondInstanceProbe {
     private final String id = RandomIds.uuid();
     private final Disposable.Swap rounds = Disposables.swap();
 
+    private final AtomicBoolean isSeenInOutbox = new AtomicBoolean();
     private volatile @Nullable String warning;
     private @Nullable StateStore written;
     private String lastSign = "";
@@ -94,6 +98,7 @@ final class SecondInstanceProbe {
     private Mono<Void> round() {
         Store store = stores.get();
         if (store == null) {
+            noSignInStore();
             return Mono.empty();
         }
         // A reloaded component may be another database.
@@ -107,9 +112,12 @@ final class SecondInstanceProbe {
                 .flatMap(token -> {
                     boolean isOwn = token.contains(id);
                     if (isOwn || token.isEmpty() || token.equals(lastSign)) {
-                        quiet();
+                        noSignInStore();
                     } else {
-                        signOfLife(token, store.name);
+                        lastSign = token;
+                        signOfLife("uses the state store '" + store.name
+                                + "' for actors and jobs, and the two are not coordinated:"
+                                + " jobs run twice, reminders are missed, and calls of actors fail");
                     }
                     return isOwn ? Mono.empty() : write(store);
                 });
@@ -122,15 +130,25 @@ final class SecondInstanceProbe {
                 .doOnSuccess(done -> written = store.component);
     }
 
-    private void signOfLife(String token, String store) {
-        lastSign = token;
+    void seenInOutbox() {
+        isSeenInOutbox.set(true);
+    }
+
+    private void noSignInStore() {
+        if (isSeenInOutbox.getAndSet(false)) {
+            signOfLife(
+                    "uses the same database, and the two are not coordinated: jobs run twice, and a workflow or an actor is known to only one of them");
+        } else {
+            quiet();
+        }
+    }
+
+    private void signOfLife(String finding) {
         quietRounds = 0;
         if (warning == null && ++signs >= SIGNS_OF_LIFE) {
-            String text =
-                    "Another instance of '" + appId + "' uses the state store '" + store + "' for actors and jobs, and"
-                            + " the two are not coordinated: jobs run twice, reminders are missed, and calls of actors fail"
-                            + " (cure: set inlay.cluster.store to postgresql, mysql or redis; for a sidecar, set --placement-host-address"
-                            + " and --scheduler-host-address to a control plane; or run one instance at a time)";
+            String text = "Another instance of '" + appId + "' " + finding
+                    + " (cure: set inlay.cluster.store to postgresql, mysql or redis; for a sidecar, set --placement-host-address"
+                    + " and --scheduler-host-address to a control plane; or run one instance at a time)";
             LOG.warn("{}", text);
             warning = text;
         }

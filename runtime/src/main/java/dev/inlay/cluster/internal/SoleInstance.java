@@ -27,6 +27,14 @@ public final class SoleInstance implements Disposable {
         return started == null ? null : started.warning();
     }
 
+    /** Has no effect without actors and jobs, because replicas that only publish events need no cluster. */
+    public void seenInOutbox() {
+        SecondInstanceProbe started = probe;
+        if (started != null) {
+            started.seenInOutbox();
+        }
+    }
+
     public void inUse() {
         if (probe == null) {
             startProbe();

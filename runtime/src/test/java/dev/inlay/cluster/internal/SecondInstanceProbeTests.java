@@ -64,6 +64,19 @@ class SecondInstanceProbeTests {
     }
 
     @Test
+    void anInstanceWithAnotherStoreIsReportedWhileItIsSeenInTheOutbox() {
+        SecondInstanceProbe probe = start("shop");
+        for (int second = 0; second < 9; second++) {
+            probe.seenInOutbox();
+            pass(1);
+        }
+        assertThat(probe.warning()).contains("uses the same database", "inlay.cluster.store");
+
+        pass(15);
+        assertThat(probe.warning()).isNull();
+    }
+
+    @Test
     void aSingleInstanceWritesOnce() {
         SecondInstanceProbe shop = start("shop");
         start("bank");

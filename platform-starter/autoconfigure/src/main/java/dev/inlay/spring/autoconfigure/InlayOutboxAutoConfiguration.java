@@ -3,6 +3,7 @@ package dev.inlay.spring.autoconfigure;
 import dev.inlay.InlayRuntime;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.job.BlockingJobClient;
@@ -155,7 +156,8 @@ public class InlayOutboxAutoConfiguration {
                 database -> TableCreation.isAllowed(database, properties, beans),
                 properties.outbox().pollInterval(),
                 pubsub -> isInMemory(properties, pubsub),
-                () -> reachesWorkflows(runtime));
+                () -> reachesWorkflows(runtime),
+                runtime instanceof InstanceSigns signs ? signs::seenInOutbox : () -> {});
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
                 databases.all(),

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * @param pollInterval the interval in which events of other instances are looked for
  * @param isInMemory whether the broker with a name loses its events with the process, so that they need no table
  * @param mayRelay false while this instance must leave the stored messages to another one
+ * @param onOtherOwner runs whenever another instance has renewed the lease of the outbox
  */
 @InternalApi
 public record OutboxSettings(
@@ -22,7 +23,18 @@ public record OutboxSettings(
         Predicate<SqlDatabase> mayCreateTables,
         Duration pollInterval,
         Predicate<String> isInMemory,
-        BooleanSupplier mayRelay) {
+        BooleanSupplier mayRelay,
+        Runnable onOtherOwner) {
+
+    public OutboxSettings(
+            String app,
+            String table,
+            Predicate<SqlDatabase> mayCreateTables,
+            Duration pollInterval,
+            Predicate<String> isInMemory,
+            BooleanSupplier mayRelay) {
+        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, () -> {});
+    }
 
     public OutboxSettings(
             String app,

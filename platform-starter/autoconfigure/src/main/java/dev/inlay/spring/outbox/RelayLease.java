@@ -36,6 +36,7 @@ final class RelayLease {
     private final String table;
     private final Schema schema;
     private final BooleanSupplier mayRelay;
+    private final Runnable onOtherOwner;
     private final TimeSource time;
     private final String self = RandomIds.uuid();
     private volatile @Nullable Observation other;
@@ -48,6 +49,7 @@ final class RelayLease {
         this.table = tableOf(settings);
         this.schema = schema(database, settings);
         this.mayRelay = settings.mayRelay();
+        this.onOtherOwner = settings.onOtherOwner();
         this.time = time;
     }
 
@@ -127,6 +129,12 @@ final class RelayLease {
 
     private Mono<Boolean> takeFrom(Observation current) {
         Observation known = other;
+        if (known != null
+                && known.owner().equals(current.owner())
+                && known.beat() != current.beat()
+                && !current.owner().isEmpty()) {
+            onOtherOwner.run();
+        }
         if (known == null || !known.owner().equals(current.owner()) || known.beat() != current.beat()) {
             known = current;
             other = current;

@@ -462,4 +462,16 @@ class JobDefaultsTests {
                 .withConfiguration(AutoConfigurations.of(InlayMethodAutoConfiguration.class))
                 .withBean(TaskTransactionTests.Mails.class);
     }
+
+    @Test
+    void a_replica_with_its_own_state_file_notices_the_other_one_in_the_outbox() {
+        withJdbc(VERSION_2).run(first -> withJdbc(VERSION_2).run(second -> {
+            jobs(first).schedule("report", LATER);
+            jobs(second).schedule("report", LATER);
+
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                            second.getBean(InlayRuntime.class).secondInstanceWarning())
+                    .contains("uses the same database", "inlay.cluster.store"));
+        }));
+    }
 }

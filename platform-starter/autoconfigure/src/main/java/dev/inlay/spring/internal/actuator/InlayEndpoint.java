@@ -39,7 +39,7 @@ public final class InlayEndpoint {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final String SECOND_INSTANCE =
-            "Another instance of this application uses the same store for actors and jobs. Set inlay.cluster.store in all of them.";
+            "Another instance of this application runs its own actors and jobs. Set inlay.cluster.store in all of them.";
 
     private final InlayRuntime runtime;
     private final TimeSource time;

@@ -1,5 +1,6 @@
 package dev.inlay.testkit.identity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +19,13 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +59,28 @@ class IdentityTlsTests {
         port.open(new IdentityTls(stock, time).server(PeerMatchers.any()));
 
         assertThat(port.callWith(shopTls.client(PeerMatchers.exactly(STOCK)))).isEqualTo(SHOP);
+    }
+
+    @Test
+    void theExtensionWithTheImagesOfAPodThatDaprsSentryAddsIsTolerated() throws Exception {
+        TestWorkload server = new TestWorkload(withImages(authority.issue(STOCK)), authority.anchors());
+        TestWorkload client = new TestWorkload(withImages(authority.issue(SHOP)), authority.anchors());
+        port.open(new IdentityTls(server, time).server(PeerMatchers.any()));
+
+        assertThat(port.callWith(new IdentityTls(client, time).client(PeerMatchers.exactly(STOCK))))
+                .isEqualTo(SHOP);
+    }
+
+    private Svid withImages(Svid plain) throws Exception {
+        byte[] images = "[{\"role\": \"app\", \"containerName\": \"app\", \"image\": \"shop:1\"}]".getBytes(UTF_8);
+        X509CertificateHolder signed = new X509v3CertificateBuilder(
+                        new JcaX509CertificateHolder(plain.chain().get(0)))
+                .addExtension(new ASN1ObjectIdentifier("1.3.6.1.4.1.57683.100.1"), false, new DEROctetString(images))
+                .build(new JcaContentSignerBuilder("Ed25519").build(authority.issuerKey()));
+        return new Svid(
+                plain.id(),
+                plain.key(),
+                List.of(new JcaX509CertificateConverter().getCertificate(signed), authority.issuer()));
     }
 
     @ParameterizedTest

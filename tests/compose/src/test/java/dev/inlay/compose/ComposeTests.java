@@ -131,6 +131,15 @@ class ComposeTests {
     }
 
     @Test
+    void theProgramsRunOnJava25WithoutWarningsOfTheJvm() {
+        awaitLog("client-service", "Order \\d+ was stored");
+
+        assertThat(compose.run("exec order-service java --version")).containsPattern("^\\S+ 25");
+        assertThat(compose.run("logs order-service client-service control-plane"))
+                .doesNotContain("restricted method", "enable-native-access", "sun.misc.Unsafe");
+    }
+
+    @Test
     void ordersAreStoredInRedisAndTheirEventsReachClientService() throws Exception {
         awaitLog("client-service", "Order \\d+ was stored");
 

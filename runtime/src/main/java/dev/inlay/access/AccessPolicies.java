@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ final class AccessPolicies implements AccessControl {
     private final boolean allowsByDefault;
     private final Map<SpiffeId, Policy> policies;
     private final String trustDomain;
+    private final AtomicBoolean hasWarnedOfAnonymous = new AtomicBoolean();
 
     /**
      * The policy for one caller.
@@ -92,6 +94,12 @@ final class AccessPolicies implements AccessControl {
                                 + " (use ** in its place, as /orders/**/items)",
                         path);
             }
+            if (isHttp && verbs.isEmpty()) {
+                LOG.warn(
+                        "the rule for operation '{}' matches no HTTP call, because it has no httpVerb"
+                                + " (cure: httpVerb: [\"*\"] for all methods)",
+                        path);
+            }
             operations.add(isHttp ? lower(path) : path, new OperationRule(verbs, Boolean.TRUE.equals(action)));
         }
         return new Policy(action(fields, "defaultAction"), operations);
@@ -107,6 +115,12 @@ final class AccessPolicies implements AccessControl {
 
     @Override
     public boolean isAllowed(@Nullable SpiffeId caller, String operation, String verb) {
+        if (caller == null && !policies.isEmpty() && !hasWarnedOfAnonymous.getAndSet(true)) {
+            LOG.warn(
+                    "no policy of accessControl applies to a caller without a certificate, so defaultAction {} its calls"
+                            + " (cure: mutual TLS, which a cluster and the control plane provide)",
+                    allowsByDefault ? "allows" : "denies");
+        }
         Policy policy = caller == null ? null : policies.get(caller);
         if (policy == null) {
             return allowsByDefault;

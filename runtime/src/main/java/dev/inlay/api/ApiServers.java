@@ -6,11 +6,15 @@ import dev.inlay.api.http.HttpApiServer;
 import dev.inlay.message.MessageFilter;
 import dev.inlay.telemetry.ApiTracing;
 import dev.inlay.time.TimeSource;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.LoopResources;
 
@@ -18,10 +22,14 @@ import reactor.netty.resources.LoopResources;
 @InternalApi
 public final class ApiServers {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ApiServers.class);
+
     private final ApiServer grpc;
     private final HttpApiServer http;
+    private final boolean hasToken;
 
-    private ApiServers(ApiServer grpc, HttpApiServer http) {
+    private ApiServers(ApiServer grpc, HttpApiServer http, boolean hasToken) {
+        this.hasToken = hasToken;
         this.grpc = grpc;
         this.http = http;
     }
@@ -65,15 +73,32 @@ public final class ApiServers {
                 .http2(http.http2())
                 .time(time)
                 .build();
-        return new ApiServers(grpc, httpServer);
+        return new ApiServers(
+                grpc,
+                httpServer,
+                !Objects.requireNonNullElse(options.apiToken(), "").isEmpty());
     }
 
     /**
      * Opens the ports. If one of them cannot be opened, fails with a message that contains the address, and closes all.
      */
     public Mono<Void> start() {
-        return grpc.start().then(Mono.defer(http::start)).onErrorResume(error -> stop(Duration.ZERO)
-                .then(Mono.error(error)));
+        return grpc.start()
+                .then(Mono.defer(http::start))
+                .doOnSuccess(started -> warnIfUnprotected())
+                .onErrorResume(error -> stop(Duration.ZERO).then(Mono.error(error)));
+    }
+
+    /** Asks the gRPC server, because the HTTP server also has the ingress addresses, which are meant to be open. */
+    private void warnIfUnprotected() {
+        boolean isOpen = grpc.addresses().stream()
+                .anyMatch(address -> address instanceof InetSocketAddress socket
+                        && !socket.getAddress().isLoopbackAddress());
+        if (isOpen && !hasToken) {
+            LOG.warn(
+                    "The API needs no token and listens beyond the loopback address, so whoever can reach its ports can read all state"
+                            + " and secrets (cure: set DAPR_API_TOKEN, or restrict inlay.api.listen-addresses or --dapr-listen-addresses)");
+        }
     }
 
     /** The addresses of the HTTP server; empty if it is not running. */

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,12 @@ public final class ComponentMetadata {
 
     private final Map<String, String> values;
     private final Map<String, String> secretNames;
+    private final Set<String> defaulted;
     private final boolean isNamespaced;
 
-    private ComponentMetadata(Map<String, String> values, Map<String, String> secretNames, boolean isNamespaced) {
+    private ComponentMetadata(
+            Map<String, String> values, Map<String, String> secretNames, Set<String> defaulted, boolean isNamespaced) {
+        this.defaulted = defaulted;
         this.values = values;
         this.secretNames = secretNames;
         this.isNamespaced = isNamespaced;
@@ -38,20 +42,21 @@ public final class ComponentMetadata {
     public static ComponentMetadata of(List<MetadataField> fields, Map<String, String> values) {
         Map<String, String> checked = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         checked.putAll(values);
-        List<FieldFault> faults = check(fields, checked);
+        Set<String> defaulted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        List<FieldFault> faults = check(fields, checked, defaulted);
         if (!faults.isEmpty()) {
             throw new InvalidComponentException(faults.stream()
                     .map(fault -> "metadata field '" + fault.field() + "' " + fault.problem())
                     .collect(Collectors.joining("\n")));
         }
-        return new ComponentMetadata(checked, Map.of(), false);
+        return new ComponentMetadata(checked, Map.of(), defaulted, false);
     }
 
     /** The faults that {@link #of} would report. */
     static List<FieldFault> faults(List<MetadataField> fields, Map<String, String> values) {
         Map<String, String> checked = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         checked.putAll(values);
-        return check(fields, checked);
+        return check(fields, checked, new HashSet<>());
     }
 
     /** A fault in one field. */
@@ -70,8 +75,13 @@ public final class ComponentMetadata {
                 .toList();
     }
 
-    /** Adds the values of aliases and defaults, and returns the faults. */
-    private static List<FieldFault> check(List<MetadataField> fields, Map<String, String> values) {
+    /**
+     * Adds the values of aliases and defaults, and returns the faults.
+     *
+     * @param defaulted receives the names of the fields that get their default
+     */
+    private static List<FieldFault> check(
+            List<MetadataField> fields, Map<String, String> values, Set<String> defaulted) {
         List<FieldFault> faults = new ArrayList<>();
         for (MetadataField field : fields) {
             for (String alias : field.aliases()) {
@@ -84,6 +94,7 @@ public final class ComponentMetadata {
             if (value == null || (value.isEmpty() && isAbsentIfEmpty(field))) {
                 if (field.defaultValue() != null) {
                     values.put(field.name(), field.defaultValue());
+                    defaulted.add(field.name());
                 } else if (field.required()) {
                     faults.add(missing(field, "is missing"));
                 }
@@ -172,6 +183,14 @@ public final class ComponentMetadata {
         return value;
     }
 
+    /**
+     * Whether a field has its default because the manifest does not set it. A component can then warn of a default that loses data, and
+     * leave alone a user who has chosen the same value.
+     */
+    public boolean isDefaulted(String name) {
+        return defaulted.contains(name);
+    }
+
     /** Whether a text means true for Dapr, as {@code yes} and {@code 1}. */
     public static boolean isTrue(String value) {
         return BooleanText.isTrue(value);
@@ -211,12 +230,12 @@ public final class ComponentMetadata {
     public ComponentMetadata withSecretNames(Map<String, String> names) {
         Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         known.putAll(names);
-        return new ComponentMetadata(values, known, isNamespaced);
+        return new ComponentMetadata(values, known, defaulted, isNamespaced);
     }
 
     /** Says whether the manifest has the template {@code {namespace}}. */
     ComponentMetadata withNamespaced(boolean namespaced) {
-        return new ComponentMetadata(values, secretNames, namespaced);
+        return new ComponentMetadata(values, secretNames, defaulted, namespaced);
     }
 
     /** Whether the manifest has the template {@code {namespace}}. The topics of such a broker belong to the namespace. */

@@ -2,8 +2,10 @@ package dev.inlay.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import dev.inlay.component.ConfigurationManifest;
 import dev.inlay.component.Fault;
+import dev.inlay.component.LogLines;
 import dev.inlay.component.ResourceSource;
 import dev.inlay.identity.SpiffeId;
 import java.util.ArrayList;
@@ -69,6 +71,28 @@ class AccessPoliciesTests {
     void forGrpcApplicationsOnlyTheMethodNameIsChecked(String operation, boolean allowed) {
         assertThat(access(POLICIES, false).isAllowed(caller("shop"), operation, AccessControl.NO_VERB))
                 .isEqualTo(allowed);
+    }
+
+    @Test
+    void aRuleWithoutVerbsIsReportedOnlyForAnHttpApplication() {
+        try (LogLines log = new LogLines(AccessControl.class)) {
+            access(POLICIES, false);
+            assertThat(log.at(Level.WARN)).isEmpty();
+            access(POLICIES, true);
+            assertThat(log.at(Level.WARN)).singleElement().asString().contains("'/none'", "httpVerb");
+        }
+    }
+
+    @Test
+    void theFirstCallerWithoutACertificateIsReported() {
+        AccessControl access = access(POLICIES, false);
+        try (LogLines log = new LogLines(AccessControl.class)) {
+            access.isAllowed(caller("shop"), "/items", AccessControl.NO_VERB);
+            assertThat(log.at(Level.WARN)).isEmpty();
+            access.isAllowed(null, "/items", AccessControl.NO_VERB);
+            access.isAllowed(null, "/items", AccessControl.NO_VERB);
+            assertThat(log.at(Level.WARN)).singleElement().asString().contains("denies its calls", "mutual TLS");
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import dev.inlay.testkit.kafka.KafkaServer;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 
 /** The Kafka binding passes the compatibility kits. */
@@ -103,6 +106,24 @@ class KafkaBindingTests {
         } finally {
             await(binding.close());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "false, false", "true, false"})
+    void a_reader_is_warned_that_failed_events_are_lost_unless_it_has_chosen(String retries, boolean isWarned) {
+        InputBinding binding = manifest("bindings.kafka")
+                .with("topics", topic)
+                .with("consumeRetryEnabled", retries)
+                .create(InputBinding.class);
+        await(binding.init());
+
+        String log = ConsoleOutput.during(
+                () -> binding.read(Mono.never(), event -> Mono.empty()).subscribe(done -> {}, closed -> {}));
+        await(binding.close());
+
+        assertThat(log.contains("is skipped and lost (cure: set consumeRetryEnabled"))
+                .as(log)
+                .isEqualTo(isWarned);
     }
 
     @Test

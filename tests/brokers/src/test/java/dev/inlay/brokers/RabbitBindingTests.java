@@ -19,6 +19,7 @@ import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,12 @@ class RabbitBindingTests {
                 .returns(2, BasicProperties::getDeliveryMode);
         assertThat(urgent.getHeaders()).containsOnlyKeys("priority", "ttlInSeconds", "contentType");
         assertThat(channel.basicGet(queue, true).getProps().getContentType()).isEqualTo("text/plain");
+    }
+
+    @Test
+    void a_transient_queue_is_reported_unless_the_manifest_asks_for_it() {
+        assertThat(ConsoleOutput.during(() -> open(Map.of()))).contains("cure: set durable");
+        assertThat(ConsoleOutput.during(() -> open(Map.of("durable", "false")))).doesNotContain("cure: set durable");
     }
 
     @Test

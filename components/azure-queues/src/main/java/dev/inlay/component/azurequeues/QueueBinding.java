@@ -46,7 +46,7 @@ final class QueueBinding implements InputBinding, OutputBinding {
         }
         account = new AzureAccount(context.metadata(), AzureAccount.Service.QUEUE);
         calls = new AzureCalls<>("queue " + address(), 3, context.time(), this::client, error -> null);
-        writer = new QueueWriter(calls, context.metadata());
+        writer = new QueueWriter(calls, context);
         reads = new AzureCalls<>("queue " + address(), 3, context.time(), this::client, error -> null);
         reader = new QueueReader(reads, context);
     }

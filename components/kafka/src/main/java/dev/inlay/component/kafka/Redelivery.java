@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record Redelivery(Backoff backoff, long maxRetries, Duration maxElapsed) {
 
-    private static final String ENABLED = "consumeRetryEnabled";
+    static final String ENABLED = "consumeRetryEnabled";
     private static final String INTERVAL = "consumeRetryInterval";
     private static final String POLICY = "backOffPolicy";
     private static final String DURATION = "backOffDuration";

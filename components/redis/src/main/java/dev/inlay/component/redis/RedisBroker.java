@@ -65,6 +65,7 @@ final class RedisBroker implements MessageBroker {
     public Mono<Void> init() {
         return RedisConnection.open(connection, shared, context.time())
                 .flatMap(opened -> opened.ping()
+                        .then(DurabilityCheck.run(context, opened))
                         .onErrorResume(error -> opened.close().then(Mono.error(error)))
                         .thenReturn(opened))
                 .doOnNext(opened -> link = opened)

@@ -108,6 +108,7 @@ final class RedisStateStore implements StateStore, IndexedStore, ScannedStore {
                 .subscribeOn(Schedulers.boundedElastic())
                 .then(RedisConnection.open(settings, shared, context.time()))
                 .flatMap(link -> link.ping()
+                        .then(DurabilityCheck.run(context, link))
                         .then(ServerProfile.read(link))
                         .map(server -> new Opened(server, link, new StrongWrites(link, settings)))
                         .onErrorResume(error -> link.close().then(Mono.error(error))))

@@ -42,10 +42,15 @@ record ServerProfile(boolean isPrimary, boolean json) {
     }
 
     private static Mono<String> replication(RedisConnection link) {
+        return info(link, "replication");
+    }
+
+    /** A section of {@code INFO}; empty for a user without the permission. */
+    static Mono<String> info(RedisConnection link, String section) {
         return link.send(() -> RedisConnection.command(
                         CommandType.INFO,
                         new StatusOutput<>(RedisConnection.CODEC),
-                        new CommandArgs<>(RedisConnection.CODEC).add("replication")))
+                        new CommandArgs<>(RedisConnection.CODEC).add(section)))
                 .onErrorReturn(RedisCommandExecutionException.class, "");
     }
 

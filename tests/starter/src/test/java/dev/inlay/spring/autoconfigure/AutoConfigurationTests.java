@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.GeneratedFiles;
@@ -133,6 +134,23 @@ class AutoConfigurationTests {
                     context.getSourceApplicationContext().close();
                     assertThat(heads.httpAddresses()).isEmpty();
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0, '', true", "0.0.0.0, secret, false", "127.0.0.1, '', false"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void warnsOfAnOpenApiWithoutAToken(String address, String token, boolean isWarned, CapturedOutput output) {
+        application
+                .withPropertyValues(
+                        "inlay.api.enabled=true",
+                        "inlay.api.http-port=0",
+                        "inlay.api.grpc-port=0",
+                        "inlay.api.metrics-port=0",
+                        "inlay.api.listen-addresses=" + address,
+                        "inlay.api.token=" + token)
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output.getAll().contains("The API needs no token")).isEqualTo(isWarned);
     }
 
     @Test

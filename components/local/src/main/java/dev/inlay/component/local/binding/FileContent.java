@@ -56,7 +56,11 @@ final class FileContent {
             case BYTES -> guessedFromBytes(data);
             case TEXT, UNKNOWN -> {
                 byte[] text = QuotedText.unquote(data);
-                yield Objects.requireNonNullElse(PaddedBase64.decode(text), text);
+                byte[] decoded = PaddedBase64.decode(text);
+                if (decoded != null && decoded.length > 0) {
+                    warnOfDecoding("a string");
+                }
+                yield Objects.requireNonNullElse(decoded, text);
             }
         };
     }
@@ -70,12 +74,17 @@ final class FileContent {
                         || Arrays.equals(data, Base64.getMimeEncoder().encode(decoded)))) {
             return data;
         }
+        warnOfDecoding("a byte[]");
+        return decoded;
+    }
+
+    private void warnOfDecoding(String data) {
         if (!hasWarned.getAndSet(true)) {
             LOG.warn(
-                    "{}: a byte[] is valid base64, and is stored decoded (cure: decodeBase64 in the manifest, true to decode"
+                    "{}: {} is valid base64, and is stored decoded (cure: decodeBase64 in the manifest, true to decode"
                             + " all data or false to decode none)",
-                    displayName);
+                    displayName,
+                    data);
         }
-        return decoded;
     }
 }

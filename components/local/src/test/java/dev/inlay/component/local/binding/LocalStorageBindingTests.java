@@ -14,6 +14,7 @@ import dev.inlay.component.InvalidComponentException;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -98,6 +99,17 @@ class LocalStorageBindingTests extends OutputBindingKit {
         assertThat(call("list", "a", "")).isEqualTo("null");
         assertThat(failureOf(binding().invoke(request("create", "a", "x")))).hasMessageContaining("is a folder");
         assertThat(failureOf(binding().invoke(request("get", "a", "")))).hasMessageContaining("not a regular file");
+    }
+
+    @Test
+    void the_first_string_that_is_decoded_by_a_guess_is_reported() {
+        assertThat(ConsoleOutput.during(() -> Calls.await(binding().invoke(request("create", "a", "two words")))))
+                .doesNotContain("decodeBase64");
+        assertThat(ConsoleOutput.during(() -> Calls.await(binding()
+                        .invoke(request("create", "a", "test"))
+                        .repeat(1)
+                        .then())))
+                .containsOnlyOnce("a string is valid base64");
     }
 
     @Test

@@ -4,7 +4,9 @@ import dev.inlay.BuildingBlocks;
 import dev.inlay.GeneratedPage;
 import dev.inlay.telemetry.InlayObservation.DescribedKey;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Writes the reference page of the user guide. */
 final class ObservationReference {
@@ -72,16 +74,29 @@ final class ObservationReference {
             row(page, code(observation.getName()), code(observation.getContextualName()), observation.description());
         }
         page.append(METERS);
+        Map<String, List<String>> namesByKeys = new LinkedHashMap<>();
         for (DescribedObservation observation : all()) {
-            page.append("\n## ").append(observation.getName()).append("\n\n| key | on | value |\n|---|---|---|\n");
-            for (DescribedKey key : observation.getLowCardinalityKeyNames()) {
-                row(page, code(key.asString()), "timer and span", key.description());
-            }
-            for (DescribedKey key : observation.getHighCardinalityKeyNames()) {
-                row(page, code(key.asString()), "span", key.description());
-            }
+            namesByKeys
+                    .computeIfAbsent(keysOf(observation), keys -> new ArrayList<>())
+                    .add(code(observation.getName()));
         }
+        page.append("\n## Keys\n");
+        namesByKeys.forEach((keys, names) -> page.append("\nThe keys of ")
+                .append(String.join(", ", names))
+                .append(":\n\n")
+                .append(keys));
         return page.toString();
+    }
+
+    private static String keysOf(DescribedObservation observation) {
+        StringBuilder table = new StringBuilder("| key | on | value |\n|---|---|---|\n");
+        for (DescribedKey key : observation.getLowCardinalityKeyNames()) {
+            row(table, code(key.asString()), "timer and span", key.description());
+        }
+        for (DescribedKey key : observation.getHighCardinalityKeyNames()) {
+            row(table, code(key.asString()), "span", key.description());
+        }
+        return table.toString();
     }
 
     private static String code(String text) {

@@ -17,7 +17,12 @@ final class SettingsTables {
     private static final int SMALLEST_GROUP = 4;
 
     /** A setting, and the row of a table that explains the setting. */
-    record Row(String name, String text) {}
+    record Row(String name, String text) {
+
+        boolean hasNoEffect() {
+            return text.endsWith("|  | No effect. |\n");
+        }
+    }
 
     private SettingsTables() {}
 
@@ -32,7 +37,7 @@ final class SettingsTables {
             for (var home = homeOf(own, tables); home.isPresent(); home = homeOf(own, tables)) {
                 List<Row> group = shared(own, tables.get(home.get()));
                 own.removeAll(group);
-                links.append("\nThese settings are the same as in %s: %s.\n".formatted(link(home.get()), names(group)));
+                links.append(reference(home.get(), tables.get(home.get()), group));
             }
             tables.put(type, own);
             texts.put(type, rows.isEmpty() ? "\nNo settings.\n" : table(own) + links);
@@ -42,6 +47,16 @@ final class SettingsTables {
 
     static String link(String type) {
         return "[`%s`](#%s)".formatted(type, type.replace(".", ""));
+    }
+
+    /** Names the shared settings, or the other ones if those are fewer. */
+    private static String reference(String home, List<Row> ofHome, List<Row> group) {
+        List<Row> others = ofHome.stream().filter(row -> !group.contains(row)).toList();
+        if (others.size() >= group.size()) {
+            return "\nThese settings are the same as in %s: %s.\n".formatted(link(home), names(group));
+        }
+        return "\nThe settings that are explained under %s apply here, too%s.\n"
+                .formatted(link(home), others.isEmpty() ? "" : ", except for " + names(others));
     }
 
     /** The type whose table has the most of these rows. */
@@ -60,7 +75,16 @@ final class SettingsTables {
         return rows.stream().map(row -> "`" + row.name() + "`").collect(Collectors.joining(", "));
     }
 
-    private static String table(List<Row> rows) {
+    private static String table(List<Row> all) {
+        List<Row> ineffective = all.stream().filter(Row::hasNoEffect).toList();
+        if (ineffective.size() < SMALLEST_GROUP) {
+            return rows(all);
+        }
+        return rows(all.stream().filter(row -> !row.hasNoEffect()).toList())
+                + "\nThese settings have no effect: %s.\n".formatted(names(ineffective));
+    }
+
+    private static String rows(List<Row> rows) {
         return rows.isEmpty()
                 ? ""
                 : "\n| name | value | default | meaning |\n|---|---|---|---|\n"

@@ -16,6 +16,7 @@ import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
 import dev.inlay.spring.internal.json.ApplicationCodec;
+import dev.inlay.spring.internal.report.DiscardedCallCheck;
 import dev.inlay.spring.internal.report.StartupSummary;
 import dev.inlay.spring.lifecycle.ActorsLifecycle;
 import dev.inlay.spring.lifecycle.ComponentsLifecycle;
@@ -45,6 +46,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -232,6 +234,12 @@ public class InlayAutoConfiguration {
         }
         boolean usesPlacement = new RuntimePropertiesMapper(properties, context.getEnvironment()).sharesActors();
         return new ServingLifecycle(runtime, application, usesPlacement, context, properties.shutdownGrace());
+    }
+
+    @Bean
+    @Lazy(false)
+    DiscardedCallCheck inlayDiscardedCallCheck(ApplicationContext context) {
+        return new DiscardedCallCheck(context);
     }
 
     @Bean

@@ -11,6 +11,7 @@ import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.internal.service.JsonObjects;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -59,9 +60,14 @@ final class MessagesRequest {
 
     /** Null also if the model has to call a tool, and so cannot answer. */
     private static @Nullable String responseSchema(ConversationRequest request) {
+        return forcesCall(request) ? null : request.responseSchema();
+    }
+
+    private static boolean forcesCall(ConversationRequest request) {
         String choice = request.toolChoice();
-        boolean mayAnswer = choice == null || choice.equals("auto") || choice.equals("none");
-        return mayAnswer || request.tools().isEmpty() ? request.responseSchema() : null;
+        return choice != null
+                && !choice.matches("auto|none")
+                && !request.tools().isEmpty();
     }
 
     @Nullable AnswerTool answerTool() {
@@ -71,7 +77,7 @@ final class MessagesRequest {
     MessageCreateParams params(MessagesSettings settings) {
         MessageCreateParams.Builder params = MessageCreateParams.builder()
                 .model(settings.model())
-                .additionalBodyProperties(SdkJson.values(settings.extraParameters()))
+                .additionalBodyProperties(SdkJson.values(extraParameters(settings)))
                 .maxTokens(Objects.requireNonNullElse(request.maxTokens(), settings.maxTokens())
                         .longValue());
         Turns turns = new Turns(request.messages());
@@ -97,6 +103,20 @@ final class MessagesRequest {
             params.putAdditionalBodyProperty(OUTPUT_CONFIG, JsonValue.from(config));
         }
         return params.build();
+    }
+
+    /** A model that thinks cannot be forced to call a tool, and demands its thoughts back with the results, for which messages have no place. */
+    private Map<String, Object> extraParameters(MessagesSettings settings) {
+        Map<String, Object> parameters = new LinkedHashMap<>(settings.extraParameters());
+        if (forcesCall(request)
+                || request.messages().stream()
+                        .anyMatch(message -> !message.toolCalls().isEmpty())) {
+            parameters.computeIfPresent(
+                    "thinking",
+                    (name, mode) ->
+                            mode instanceof Map<?, ?> given && "disabled".equals(given.get("type")) ? mode : null);
+        }
+        return parameters;
     }
 
     private void addTools(MessageCreateParams.Builder params) {

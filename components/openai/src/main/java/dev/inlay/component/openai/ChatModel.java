@@ -99,7 +99,8 @@ final class ChatModel implements LanguageModel {
         if (omitted.contains(NEEDS_RESPONSES)) {
             ResponsesRequest responses = new ResponsesRequest(settings, request);
             return exchange.post(responses.url(), responses.headers(), responses.without(omitted))
-                    .thenApply(body -> answer(ResponsesOutput.read(tree(new ByteArrayInputStream(body))), "Responses"));
+                    .thenApply(body ->
+                            answer(request, ResponsesOutput.read(tree(new ByteArrayInputStream(body))), "Responses"));
         }
         OpenAIClientAsync client = new OpenAIClientAsyncImpl(
                 Objects.requireNonNull(options, "the component has been initialised").toBuilder()
@@ -109,7 +110,7 @@ final class ChatModel implements LanguageModel {
                 .completions()
                 .withRawResponse()
                 .create(new ChatRequest(settings, request).without(omitted))
-                .thenApply(response -> answer(ChatResponses.read(tree(response.body())), "Chat Completions"));
+                .thenApply(response -> answer(request, ChatResponses.read(tree(response.body())), "Chat Completions"));
     }
 
     private static JsonNode tree(InputStream body) {
@@ -121,9 +122,9 @@ final class ChatModel implements LanguageModel {
         }
     }
 
-    private ConversationResponse answer(Optional<ModelOutput> output, String api) {
+    private ConversationResponse answer(ConversationRequest request, Optional<ModelOutput> output, String api) {
         return output.orElseThrow(() -> service.unreadable("OpenAI's " + api + " API"))
-                .response(settings.model());
+                .response(settings.model(), new GenerationOptions(settings, request).maxTokens());
     }
 
     /** Ollama's default is not retired, but only missing. */

@@ -149,7 +149,10 @@ final class ChatRequest {
                             .build())
                     .build());
         }
-        if (settings.provider() == Provider.DEEPSEEK && !tools.isEmpty()) {
+        if (settings.provider() == Provider.DEEPSEEK
+                && (!tools.isEmpty()
+                        || request.messages().stream()
+                                .anyMatch(message -> !message.toolCalls().isEmpty()))) {
             // A model that thinks demands its thoughts back with the results of tools, and messages have no place for
             // them.
             chat.putAdditionalBodyProperty("thinking", JsonValue.from(Map.of("type", "disabled")));

@@ -30,7 +30,7 @@ final class ChatResponses {
                 text(choice.at("/message/content")),
                 text(choice.at("/message/refusal")),
                 calls,
-                text(choice.path("finish_reason")),
+                choice.path("error").isObject() ? "error" : text(choice.path("finish_reason")),
                 usage(response.path("usage"))));
     }
 

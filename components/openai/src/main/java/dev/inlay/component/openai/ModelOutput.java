@@ -6,6 +6,7 @@ import dev.inlay.conversation.RejectedPromptException;
 import dev.inlay.conversation.TokenUsage;
 import dev.inlay.conversation.ToolCall;
 import dev.inlay.conversation.internal.service.CutOffCalls;
+import dev.inlay.conversation.internal.service.JsonObjects;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +28,18 @@ record ModelOutput(
     private static final Set<String> FAILURES = Set.of("error", "insufficient_system_resource", "abort", "aborted");
 
     /**
+     * @param maxTokens the limit that the request had; null for that of the service
      * @throws IllegalStateException if the service has broken off, so that another attempt may succeed
      * @throws RejectedPromptException if the only call of a tool is incomplete
      */
-    ConversationResponse response(String model) {
+    ConversationResponse response(String model, @Nullable Integer maxTokens) {
         if (FAILURES.contains(reason)) {
             throw new IllegalStateException("the service has broken off the answer, with the reason " + reason);
         }
-        String finishReason = finishReason();
+        String reported = finishReason();
+        String finishReason = reported.equals(ConversationResponse.TOOL_CALLS) && endsInCutOffCall(maxTokens)
+                ? ConversationResponse.LENGTH
+                : reported;
         return new ConversationResponse(
                 ConversationMessage.assistant(
                         text + refusal,
@@ -42,6 +47,13 @@ record ModelOutput(
                 finishReason,
                 model,
                 usage);
+    }
+
+    /** Some servers report a call of a tool even if the limit of tokens has ended it. */
+    private boolean endsInCutOffCall(@Nullable Integer maxTokens) {
+        return !calls.isEmpty()
+                && ((maxTokens != null && usage != null && usage.completionTokens() >= maxTokens)
+                        || JsonObjects.isUnfinished(calls.get(calls.size() - 1).arguments()));
     }
 
     private String finishReason() {

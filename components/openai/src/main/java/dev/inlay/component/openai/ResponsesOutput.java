@@ -51,7 +51,12 @@ final class ResponsesOutput {
 
     private static String reason(JsonNode response) {
         return switch (response.path("status").asText("completed")) {
-            case "completed" -> ConversationResponse.STOP;
+            case "completed" -> {
+                JsonNode output = response.path("output");
+                yield output.path(output.size() - 1).path("status").asText().equals("incomplete")
+                        ? ConversationResponse.LENGTH
+                        : ConversationResponse.STOP;
+            }
             case "incomplete" ->
                 switch (response.at("/incomplete_details/reason").asText()) {
                     case "max_output_tokens" -> ConversationResponse.LENGTH;

@@ -2,6 +2,7 @@ package dev.inlay.conversation.internal.service;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -42,6 +43,17 @@ public final class JsonObjects {
             throw new RejectedPromptException(what + ": " + e.getOriginalMessage() + " (expected: a JSON object)");
         }
         throw new RejectedPromptException(what + ": null (expected: a JSON object)");
+    }
+
+    /** Whether a text ends in the middle of a JSON value, as opposed to one that is complete or has another mistake. */
+    public static boolean isUnfinished(String text) {
+        try {
+            JSON.readTree(text);
+            return false;
+        } catch (JsonProcessingException e) {
+            return e instanceof JsonEOFException
+                    || String.valueOf(e.getOriginalMessage()).startsWith("Unexpected end-of-input");
+        }
     }
 
     /** As {@link #parse}. Nulls are not sent, so {@code "const": null} becomes the equivalent {@code "enum": [null]}. */

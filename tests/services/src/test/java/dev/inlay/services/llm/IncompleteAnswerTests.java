@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Mono;
 
 class IncompleteAnswerTests {
 
@@ -93,6 +94,37 @@ class IncompleteAnswerTests {
                 () -> assertThat(PlainAnswers.textOf("llm", response)).isEqualTo("The total"));
 
         assertThat(log.contains("raise maxTokens")).isEqualTo(isReported);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{'path': 'a'}       | 50 | true",
+                "{'path': 'unterm | 9 | true",
+                "{'path': 'a',       | 9  | true",
+                "{'path': 'a'}       | 49 | false",
+                "{path: 'a'}         | 9  | false"
+            })
+    void a_call_that_a_server_reports_as_complete_is_checked(String arguments, int tokens, boolean isCutOff) {
+        service.respond(200, """
+                {"choices": [{"finish_reason": "tool_calls", "message": {"tool_calls": [{"id": "a", "function": {"name": "write", "arguments": "%s"}}]}}],
+                 "usage": {"completion_tokens": %d}}""".formatted(arguments.replace("'", "\\\""), tokens));
+        Mono<ConversationResponse> call = service.model("openai").converse(HI.withMaxTokens(50));
+
+        if (isCutOff) {
+            assertThat(failureOf(call)).hasMessageContaining("raise maxTokens");
+        } else {
+            assertThat(result(call).toolCalls()).hasSize(1);
+        }
+    }
+
+    @Test
+    void a_choice_with_an_error_is_a_failure() {
+        service.respond(200, """
+                {"choices": [{"finish_reason": null, "error": {"code": 502}, "message": {"content": "The total is 1"}}]}""");
+
+        assertThat(failureOf(service.model("openai").converse(HI))).hasMessageContaining("has broken off");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.inlay.services.llm;
 
+import static dev.inlay.conversation.ConversationMessage.assistant;
+import static dev.inlay.conversation.ConversationMessage.toolResult;
 import static dev.inlay.conversation.ConversationMessage.user;
 import static dev.inlay.services.llm.ScriptedService.KEY;
 import static dev.inlay.testkit.component.Calls.await;
@@ -14,6 +16,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inlay.conversation.ConversationRequest;
 import dev.inlay.conversation.ConversationTool;
 import dev.inlay.conversation.LanguageModel;
+import dev.inlay.conversation.ToolCall;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.process.ChildProcess;
 import java.nio.file.Path;
@@ -102,6 +105,27 @@ class ModelSettingsTests {
             JsonNode properties = service.last().body().findValue("properties");
             assertThat(properties.get("value")).isEqualTo(ScriptedService.json("{\"enum\": [null]}"));
             assertThat(properties.get("name").has("enum")).isFalse();
+        }
+    }
+
+    @Test
+    void a_model_does_not_think_where_it_would_need_its_earlier_thoughts_or_must_call_a_tool() {
+        try (ScriptedService service = new ScriptedService()) {
+            ToolCall call = new ToolCall("a", "time", "{}");
+            ConversationRequest first =
+                    ConversationRequest.of(user("Time?")).withTools(new ConversationTool("time", "", "{}"));
+            ConversationRequest last =
+                    ConversationRequest.of(user("Time?"), assistant("", call), toolResult(call, "noon"));
+            LanguageModel claude =
+                    service.model("anthropic", "extraParameters", "{\"thinking\": {\"type\": \"enabled\"}}");
+
+            Stream.of(first, first.withToolChoice("required"), last)
+                    .forEach(request -> await(claude.converse(request)));
+            await(service.model("deepseek").converse(last));
+
+            assertThat(service.requests())
+                    .extracting(request -> request.body().at("/thinking/type").asText())
+                    .containsExactly("enabled", "", "", "disabled");
         }
     }
 

@@ -138,9 +138,12 @@ class ResponsesApiTests {
         service.respond(400, REFERRAL)
                 .respond(200, incomplete.formatted(""))
                 .respond(200, incomplete.formatted("{\"type\": \"function_call\", \"name\": \"time\"}"))
+                .respond(200, """
+                        {"status": "completed", "output": [{"type": "function_call", "status": "incomplete", "name": "time"}]}""")
                 .respond(200, "{\"status\": \"failed\", \"output\": []}");
 
         assertThat(result(model.converse(HI)).finishReason()).isEqualTo("length");
+        assertThat(failureOf(model.converse(HI))).hasMessageContaining("raise maxTokens");
         assertThat(failureOf(model.converse(HI))).hasMessageContaining("raise maxTokens");
         assertThat(failureOf(model.converse(HI))).hasMessageContaining("has broken off");
     }

@@ -76,6 +76,14 @@ has_archive() {
     [ "$made_for" = "$JAVA_HOME $1" ]
 }
 
+# claim_archive JAR     whether this process is to make the missing archive. Others that start at the same time go on without one. The claim
+# of a process that was killed ends after ten minutes.
+claim_archive() {
+  if has_archive "$1"; then return 1; fi
+  find "${1%.jar}.claim" -prune -mmin +10 -exec rmdir {} \; 2>/dev/null || :
+  mkdir "${1%.jar}.claim" 2>/dev/null
+}
+
 # make_archive JAR CLASSES     the classes of this list, parsed and verified once for all starts of this JVM. A program starts
 # without it too, so a failure is ignored. @lambda-form-invoker: see HelperJvm.
 make_archive() {
@@ -88,6 +96,7 @@ make_archive() {
   } >/dev/null 2>&1 </dev/null || :
   rm -f "$unfinished.txt" "$unfinished.jsa"
   printf '%s\n' "$JAVA_HOME $1" >"${1%.jar}.shared"
+  rmdir "${1%.jar}.claim" 2>/dev/null || :
 }
 
 # make_cli_archive JAR     TrainingRun uses the classes of list, invoke and run. An archive made at its exit would lack picocli,
@@ -112,7 +121,7 @@ start_cli() {
   case $(locale charmap 2>/dev/null) in
   ANSI_X3.4-1968 | US-ASCII | ASCII | '') export LC_ALL=C.UTF-8 ;;
   esac
-  has_archive "$jar" || make_cli_archive "$jar"
+  if claim_archive "$jar"; then make_cli_archive "$jar"; fi
   terminal=false
   if [ -t 1 ]; then terminal=true; fi
   exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto --enable-native-access=ALL-UNNAMED \

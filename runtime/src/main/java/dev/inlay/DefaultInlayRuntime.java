@@ -385,6 +385,11 @@ final class DefaultInlayRuntime implements InlayRuntime, InstanceSigns {
     }
 
     @Override
+    public boolean isStandalone() {
+        return topology instanceof StandaloneTopology;
+    }
+
+    @Override
     public void seenInOutbox() {
         if (topology instanceof StandaloneTopology standalone) {
             standalone.sole().seenInOutbox();

@@ -1,8 +1,16 @@
 package dev.inlay.cluster.internal;
 
-/** A runtime that can be told of another instance, which it cannot notice itself if the two have different state stores. */
+/** What the runtime and the outbox tell each other about other instances, which the runtime cannot see if they have other state stores. */
 public interface InstanceSigns {
 
+    /** For an outbox without a runtime. */
+    InstanceSigns NONE = new InstanceSigns() {};
+
+    /** Whether this instance has neither a cluster nor a control plane, so that it keeps workflows and jobs to itself. */
+    default boolean isStandalone() {
+        return false;
+    }
+
     /** Another instance of this application has just shown that it is alive, in the outbox of the application's database. */
-    void seenInOutbox();
+    default void seenInOutbox() {}
 }

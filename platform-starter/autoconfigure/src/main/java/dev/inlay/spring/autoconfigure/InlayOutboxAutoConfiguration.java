@@ -157,7 +157,7 @@ public class InlayOutboxAutoConfiguration {
                 properties.outbox().pollInterval(),
                 pubsub -> isInMemory(properties, pubsub),
                 () -> reachesWorkflows(runtime),
-                runtime instanceof InstanceSigns signs ? signs::seenInOutbox : () -> {});
+                runtime instanceof InstanceSigns signs ? signs : InstanceSigns.NONE);
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
                 databases.all(),

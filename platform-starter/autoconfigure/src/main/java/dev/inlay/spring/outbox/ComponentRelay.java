@@ -157,8 +157,8 @@ final class ComponentRelay {
         return table.keepAsDeadLetter(event.id(), reason).doOnSuccess(kept -> {
             failed.accepted(event);
             LOG.error(
-                    "A committed message is kept as a dead letter in the row {} of the table {}, because {} (cure: set"
-                            + " rejected = 0 in that row to deliver it again, or delete the row)",
+                    "A committed message is kept as a dead letter in the row {} of the table {}, because {} (cure: deliver or"
+                            + " discard it on the dashboard's page Outbox; or set rejected = 0 in that row, or delete the row)",
                     event.id(),
                     table.name(),
                     reason);

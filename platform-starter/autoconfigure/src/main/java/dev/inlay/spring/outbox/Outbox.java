@@ -173,6 +173,11 @@ public final class Outbox implements DatabaseService {
     WorkflowOutbox ofWorkflows() {
         return new WorkflowOutbox() {
             @Override
+            public Mono<Boolean> isInTransaction() {
+                return Mono.defer(CallerTransaction::isInAny);
+            }
+
+            @Override
             public Mono<Boolean> offer(Supplier<PublishRequest> event, Mono<Void> check) {
                 return ofTransaction()
                         .flatMap(relay -> (relay.database() instanceof JdbcDatabase

@@ -1,6 +1,7 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
+import dev.inlay.cluster.internal.InstanceSigns;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
  * @param pollInterval the interval in which events of other instances are looked for
  * @param isInMemory whether the broker with a name loses its events with the process, so that they need no table
  * @param mayRelay false while this instance must leave the stored messages to another one
- * @param onOtherOwner runs whenever another instance has renewed the lease of the outbox
+ * @param instances is told whenever another instance has renewed the lease of the outbox
  */
 @InternalApi
 public record OutboxSettings(
@@ -24,7 +25,7 @@ public record OutboxSettings(
         Duration pollInterval,
         Predicate<String> isInMemory,
         BooleanSupplier mayRelay,
-        Runnable onOtherOwner) {
+        InstanceSigns instances) {
 
     public OutboxSettings(
             String app,
@@ -33,7 +34,7 @@ public record OutboxSettings(
             Duration pollInterval,
             Predicate<String> isInMemory,
             BooleanSupplier mayRelay) {
-        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, () -> {});
+        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, InstanceSigns.NONE);
     }
 
     public OutboxSettings(

@@ -1,5 +1,6 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.message.RandomIds;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -16,12 +17,15 @@ import reactor.core.publisher.Mono;
  * changed for a while, another instance takes its place. No clocks are compared.
  *
  * <p>Two owners for a moment do no harm but duplicates: each publishes the events of a key in order, so that none comes before
- * its predecessor.
+ * its predecessor. So a member of a cluster need not wait before it takes the lease from an instance without a cluster.
  */
 final class RelayLease {
 
     /** The owner is gone after this time. */
     static final Duration EXPIRY = Duration.ofSeconds(3);
+
+    /** Begins the id of an owner without a cluster. Such an owner would deliver the workflows and jobs of a cluster to its own store. */
+    private static final String STANDALONE = "solo";
 
     private static final String SUFFIX = "_lease";
 
@@ -36,9 +40,9 @@ final class RelayLease {
     private final String table;
     private final Schema schema;
     private final BooleanSupplier mayRelay;
-    private final Runnable onOtherOwner;
+    private final InstanceSigns instances;
     private final TimeSource time;
-    private final String self = RandomIds.uuid();
+    private final String self;
     private volatile @Nullable Observation other;
     private volatile boolean isOwner;
     private volatile long renewed;
@@ -49,7 +53,10 @@ final class RelayLease {
         this.table = tableOf(settings);
         this.schema = schema(database, settings);
         this.mayRelay = settings.mayRelay();
-        this.onOtherOwner = settings.onOtherOwner();
+        this.instances = settings.instances();
+        this.self = instances.isStandalone()
+                ? STANDALONE + RandomIds.uuid().substring(STANDALONE.length())
+                : RandomIds.uuid();
         this.time = time;
     }
 
@@ -133,13 +140,16 @@ final class RelayLease {
                 && known.owner().equals(current.owner())
                 && known.beat() != current.beat()
                 && !current.owner().isEmpty()) {
-            onOtherOwner.run();
+            instances.seenInOutbox();
         }
         if (known == null || !known.owner().equals(current.owner()) || known.beat() != current.beat()) {
             known = current;
             other = current;
         }
-        if (!current.owner().isEmpty() && time.since(known.since()).compareTo(EXPIRY) < 0) {
+        boolean displaces = current.owner().startsWith(STANDALONE) && !instances.isStandalone();
+        if (!current.owner().isEmpty()
+                && !displaces
+                && time.since(known.since()).compareTo(EXPIRY) < 0) {
             return Mono.just(false);
         }
         return database.update(

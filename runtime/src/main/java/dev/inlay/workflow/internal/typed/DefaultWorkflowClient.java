@@ -304,7 +304,7 @@ final class DefaultWorkflowClient implements WorkflowClient {
                         Mono.defer(() -> Handoff.lettingTimePass(time.scheduler(), workflows.awaitEndAfterRead(id))))
                 .switchIfEmpty(Mono.error(Refusal.NOT_FOUND::exception))
                 .mapNotNull(end -> resultOf(end, type)));
-        return AdmittedCall.awaitingWorkflow(result);
+        return deliveries.explainingUncommittedStart(AdmittedCall.awaitingWorkflow(result));
     }
 
     private <R> @Nullable R resultOf(WorkflowMetadata end, TypeRef<R> type) {

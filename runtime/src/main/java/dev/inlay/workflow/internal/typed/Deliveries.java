@@ -7,6 +7,8 @@ import dev.inlay.protocol.internal.workflow.HistoryEvent;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.StartOptions;
+import dev.inlay.workflow.WorkflowCallException;
+import dev.inlay.workflow.WorkflowCallException.Reason;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.Workflows;
 import dev.inlay.workflow.internal.core.Events;
@@ -76,6 +78,22 @@ record Deliveries(LazyWorkflows block, @Nullable WorkflowOutbox outbox) {
                 .flatMap(relayed -> stored.singleOptional())
                 .switchIfEmpty(stored.switchIfEmpty(awaitRelay(id).then(stored)).singleOptional())
                 .flatMap(Mono::justOrEmpty);
+    }
+
+    /** For a wait that finds no workflow because its caller has not yet committed the start. */
+    <T> Mono<T> explainingUncommittedStart(Mono<T> wait) {
+        return outbox == null
+                ? wait
+                : outbox.isInTransaction()
+                        .flatMap(isInTransaction -> wait.onErrorMap(
+                                error -> isInTransaction
+                                        && error instanceof WorkflowCallException known
+                                        && known.reason() == Reason.NOT_FOUND,
+                                absent -> new WorkflowCallException(
+                                        Reason.NOT_FOUND,
+                                        absent.getMessage()
+                                                + ". If this transaction has started it, it begins only after the commit (cure: wait for the result outside the transaction)",
+                                        absent)));
     }
 
     /** A raised event must not overtake one that is committed. */

@@ -23,6 +23,11 @@ public interface WorkflowOutbox {
     /** The first start that the subscriber's transaction has remembered for a workflow, if any. Stays on the subscriber's thread. */
     Mono<byte[]> rememberedStart(String instanceId);
 
+    /** Whether the subscriber is in a transaction that may write. Stays on the subscriber's thread. */
+    default Mono<Boolean> isInTransaction() {
+        return Mono.just(false);
+    }
+
     /** False if nothing that was committed for this workflow is still waiting. */
     Mono<Boolean> mayHave(String instanceId);
 }

@@ -192,6 +192,17 @@ class WorkflowTransactionTests {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"JPA", "R2DBC"})
+    void a_wait_for_the_result_in_the_transaction_of_the_start_says_why_it_fails(Setup setup) throws IOException {
+        use(setup);
+
+        assertThatThrownBy(() -> bank.commit(
+                        bank.errand(id, count),
+                        bank.workflows.result(id, String.class).then()))
+                .hasMessageContaining("begins only after the commit");
+    }
+
+    @ParameterizedTest
     @EnumSource(mode = EXCLUDE, names = "ISOLATED")
     void a_start_that_is_relayed_again_has_one_run_even_if_that_has_ended(Setup setup) throws IOException {
         use(setup);

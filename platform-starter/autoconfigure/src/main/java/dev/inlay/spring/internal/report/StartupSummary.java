@@ -12,6 +12,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.pubsub.RawPublishClient;
 import dev.inlay.pubsub.Subscription;
+import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.state.StateStore;
 import java.util.LinkedHashMap;
@@ -85,9 +86,11 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
                 : product + " at " + address;
     }
 
-    private static String cluster(InlayRuntime runtime) {
+    private String cluster(InlayRuntime runtime) {
         ClusterStatus cluster = runtime.clusterStatus();
-        if (cluster == null) {
+        if (cluster == null && beans.getBean(InlayProperties.class).isolated()) {
+            return "none, because the application is isolated, as in a test";
+        } else if (cluster == null) {
             return runtime.client(RuntimeActors.class).areShared()
                     ? "a placement service assigns actors and workflows to the instances"
                     : "none, so this instance runs all actors, workflows and jobs (for several instances, set inlay.cluster.store)";

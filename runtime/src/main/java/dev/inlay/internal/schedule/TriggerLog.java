@@ -68,8 +68,7 @@ public final class TriggerLog {
     public static void usedUp(String job, Outcome outcome) {
         LOG.error(
                 "{} has failed in its last attempt. The trigger is kept for up to {} days, and can be retried in the dashboard"
-                        + " or with POST /v1.0-alpha1/failed-triggers/<id> (GET without the id lists them)."
-                        + " With the starter, these must be enabled first: see docs/jobs.md#failed-triggers. The reason: {}",
+                        + " or with inlay jobs (see docs/jobs.md#failed-triggers). The reason: {}",
                 job,
                 Retention.MAX_AGE.toDays(),
                 outcome.reason().isEmpty() ? "the application has reported no reason" : outcome.reason());

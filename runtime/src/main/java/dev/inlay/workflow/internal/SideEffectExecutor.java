@@ -155,6 +155,7 @@ final class SideEffectExecutor {
     }
 
     private Mono<Void> terminate(SideEffect child) {
+        String childId = child.event().getChildWorkflowInstanceCreated().getInstanceId();
         HistoryEvent termination = Events.at(time.now())
                 .setRouter(child.event().getRouter())
                 .setExecutionTerminated(ExecutionTerminatedEvent.newBuilder().setRecurse(true))
@@ -162,9 +163,15 @@ final class SideEffectExecutor {
         return messenger
                 .deliverIfExists(
                         child.appId(),
-                        child.event().getChildWorkflowInstanceCreated().getInstanceId(),
+                        childId,
                         new Arrival(termination, 0, child.run().executionId()))
-                .onErrorComplete(error -> Refusal.of(error) == Refusal.INVALID || Refusal.of(error) == Refusal.DENIED);
+                .onErrorResume(
+                        error -> Refusal.of(error) == Refusal.INVALID || Refusal.of(error) == Refusal.DENIED,
+                        refusal -> Mono.fromRunnable(() -> LOG.warn(
+                                "The workflow '{}' could not terminate its child '{}': {}",
+                                child.run().instanceId(),
+                                childId,
+                                Refusal.messageOf(refusal))));
     }
 
     /**

@@ -22,11 +22,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 /** Turns what happens to workflows into metrics and spans. Thread-safe. */
 final class WorkflowObserver {
+
+    private static final Logger LOG = LoggerFactory.getLogger("dapr.runtime.wfengine");
 
     /** Dapr's names of operations. */
     static final String ADD_EVENT = "add_event";
@@ -193,13 +196,12 @@ final class WorkflowObserver {
 
     private void ended(Run run, Instant began, ExecutionCompletedEvent end) {
         listener.workflowEnded(run.name(), statusOf(end.getWorkflowStatus()), Duration.between(began, time.now()));
-        if (end.getFailureDetails().getErrorType().equals(Step.UNSUPPORTED_ACTION)) {
-            // Its code has seen no exception, and so has logged none.
-            LoggerFactory.getLogger("dapr.runtime.wfengine")
-                    .warn(
-                            "The workflow '{}' has failed: {}",
-                            run.instanceId(),
-                            end.getFailureDetails().getErrorMessage());
+        if (end.getWorkflowStatus() == OrchestrationStatus.ORCHESTRATION_STATUS_FAILED) {
+            LOG.warn(
+                    "The workflow '{}' has failed: {} (name: {})",
+                    run.instanceId(),
+                    end.getFailureDetails().getErrorMessage(),
+                    run.name());
         }
         if (isTraced(run)) {
             Span span = spans.run(run, began, Events.nameOf(end.getWorkflowStatus()));

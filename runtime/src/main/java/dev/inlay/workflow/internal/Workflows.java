@@ -174,17 +174,23 @@ public final class Workflows implements WorkflowOperations {
                     .distinct(child -> List.of(
                             child.getRouter().getTargetAppID(),
                             child.getChildWorkflowInstanceCreated().getInstanceId()))
-                    .flatMap(
-                            child -> messenger
-                                    .purgeTree(
-                                            child.getRouter().getTargetAppID(),
-                                            child.getChildWorkflowInstanceCreated()
-                                                    .getInstanceId(),
-                                            force)
-                                    .onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND),
-                            MAX_CHILD_PURGES)
+                    .flatMap(child -> purgeChild(child, force), MAX_CHILD_PURGES)
                     .reduce(0, Integer::sum);
         });
+    }
+
+    private Mono<Integer> purgeChild(HistoryEvent child, boolean force) {
+        String appId = child.getRouter().getTargetAppID();
+        String id = child.getChildWorkflowInstanceCreated().getInstanceId();
+        return messenger
+                .purgeTree(appId, id, force)
+                .onErrorComplete(error -> Refusal.of(error) == Refusal.NOT_FOUND)
+                .onErrorMap(
+                        error -> !messenger.isOwn(appId) && Messenger.hasNoHost(error),
+                        error -> Refusal.RETRY.exception(
+                                "the child '" + id + "' is in the application '" + appId
+                                        + "', which has no workflow worker (cure: start one, or force a purge that is not recursive): ",
+                                error));
     }
 
     @Override

@@ -152,7 +152,7 @@ class JobStreamTests {
                     .singleElement()
                     .asString()
                     .startsWith("Job 'last' has failed in its last attempt")
-                    .contains("POST /v1.0-alpha1/failed-triggers/<id>");
+                    .contains("docs/jobs.md#failed-triggers");
         }
         assertThat(failed).containsExactly("last");
     }

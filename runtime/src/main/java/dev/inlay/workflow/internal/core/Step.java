@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Step {
 
     /** The type of the failure of a workflow that has asked for something impossible. */
-    public static final String UNSUPPORTED_ACTION = "UnsupportedAction";
+    private static final String UNSUPPORTED_ACTION = "UnsupportedAction";
 
     /** When a workflow has continued as new so often in a row, there is a commit, so that a workflow in a tight loop still gets its events. */
     private static final int MAX_CONTINUATIONS = 20;

@@ -201,7 +201,7 @@ record WorkChecks(ApplicationApi api, Texts texts, Viewer viewer, String app, In
             problems.add(new Problem(
                     "The outbox of " + app + " has "
                             + texts.count(outbox.path("rejected").asLong(), "undelivered message"),
-                    "A broker has rejected events, or signals have found no workflow.",
+                    "A broker has rejected events, or a workflow has refused a start or a signal.",
                     OutboxPage.PATH));
         }
         return problems;

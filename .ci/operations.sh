@@ -40,10 +40,5 @@ load_release_images() {
   quietly "${with_tag[@]}" env -C "$work/release" docker buildx bake --load
   images=$("${with_tag[@]}" .ci/image_names.sh)
   # shellcheck disable=SC2086 # a list of names
-  if [ -d "$work/cluster" ]; then
-    "${beside_docker[@]}" docker save -o "$work/images.tar" $images
-    quietly ctr -a "$work/cluster/run/containerd.sock" -n k8s.io images import "$work/images.tar"
-  else
-    quietly images/load.sh $images
-  fi
+  if [ -d "$work/cluster" ]; then import_images $images; else quietly images/load.sh $images; fi
 }

@@ -2,6 +2,8 @@ package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import dev.inlay.component.LogLines;
 import dev.inlay.protocol.internal.workflow.ExecutionTerminatedEvent;
 import dev.inlay.protocol.internal.workflow.OrchestrationStatus;
 import java.time.Duration;
@@ -86,11 +88,14 @@ class DetachedWorkflowTests {
     }
 
     @Test
-    void aDetachedWorkflowNeedsAnId() {
+    void aDetachedWorkflowNeedsAnIdAndTheFailureOfItsCallerIsLogged() {
         Lab lab = lab(1, false);
-        lab.start("starts", "caller", "");
+        try (LogLines log = new LogLines("dapr.runtime.wfengine")) {
+            lab.start("starts", "caller", "");
 
-        assertThat(lab.end("caller").getFailureDetails().getErrorMessage()).contains("has no instance id");
+            assertThat(lab.end("caller").getFailureDetails().getErrorMessage()).contains("has no instance id");
+            assertThat(log.at(Level.WARN)).singleElement().asString().contains("'caller' has failed", "name: starts");
+        }
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +101,18 @@ class ArchiveTests {
         assertThat(outputOf("explain", "ERR_DIRECT_INVOKE"))
                 .contains("ERR_DIRECT_INVOKE")
                 .doesNotContain("Preparing");
+    }
+
+    @Test
+    void leavesAClassArchiveToTheProcessThatMakesItUnlessThatWasKilledLongAgo() throws IOException {
+        Files.deleteIfExists(unpacked.resolve("inlay-sidecar.shared"));
+        Path claim = Files.createDirectory(unpacked.resolve("inlay-sidecar.claim"));
+
+        assertThat(outputOf("--version")).doesNotContain("Preparing inlay-sidecar");
+
+        Files.setLastModifiedTime(claim, FileTime.fromMillis(0));
+        assertThat(outputOf("--version")).contains("Preparing inlay-sidecar");
+        assertThat(claim).doesNotExist();
     }
 
     @Test

@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.icegreen.greenmail.Managers;
+import com.icegreen.greenmail.mail.MailAddress;
 import com.icegreen.greenmail.server.AbstractServer;
 import com.icegreen.greenmail.server.ProtocolHandler;
+import com.icegreen.greenmail.smtp.SmtpManager;
+import com.icegreen.greenmail.smtp.SmtpState;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import dev.inlay.binding.BindingRequest;
@@ -66,7 +69,22 @@ class SmtpBindingTests extends OutputBindingKit {
     private static final class PromptServer extends com.icegreen.greenmail.smtp.SmtpServer {
 
         PromptServer(ServerSetup setup, Managers managers) {
-            super(setup, managers);
+            super(setup, refusingUnknownUser(managers));
+        }
+
+        private static Managers refusingUnknownUser(Managers real) {
+            SmtpManager smtp = new SmtpManager(real.getImapHostManager(), real.getUserManager()) {
+                @Override
+                public String checkRecipient(SmtpState state, MailAddress recipient) {
+                    return recipient.getEmail().startsWith("unknown@") ? "550 no such user" : null;
+                }
+            };
+            return new Managers() {
+                @Override
+                public SmtpManager getSmtpManager() {
+                    return smtp;
+                }
+            };
         }
 
         @Override
@@ -215,6 +233,15 @@ class SmtpBindingTests extends OutputBindingKit {
         await(binding().invoke(request(Map.of())));
         assertThat(SERVER.getReceivedMessages()).hasSize(1);
         assertThat(SERVER.getReceivedMessages()[0].getHeader("X-Priority")).containsExactly("3");
+    }
+
+    @Test
+    void nobody_gets_a_mail_of_which_the_server_refuses_one_recipient() {
+        assertThat(Calls.failureOf(
+                        binding().invoke(request(Map.of("emailTo", "ann@example.com; unknown@example.com")))))
+                .hasMessageContaining("550");
+
+        assertThat(SERVER.getReceivedMessages()).isEmpty();
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class ApiServers {
                         && !socket.getAddress().isLoopbackAddress());
         if (isOpen && !hasToken) {
             LOG.warn(
-                    "The API needs no token and listens beyond the loopback address, so whoever can reach its ports can read all state"
+                    "The API has no token and listens beyond the loopback address, so whoever can reach its ports can read all state"
                             + " and secrets (cure: set DAPR_API_TOKEN, or restrict inlay.api.listen-addresses or --dapr-listen-addresses)");
         }
     }

@@ -150,7 +150,7 @@ class AutoConfigurationTests {
                         "inlay.api.token=" + token)
                 .run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(output.getAll().contains("The API needs no token")).isEqualTo(isWarned);
+        assertThat(output.getAll().contains("The API has no token")).isEqualTo(isWarned);
     }
 
     @Test

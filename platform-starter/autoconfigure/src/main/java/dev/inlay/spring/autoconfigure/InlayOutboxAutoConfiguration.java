@@ -157,7 +157,8 @@ public class InlayOutboxAutoConfiguration {
                 properties.outbox().pollInterval(),
                 pubsub -> isInMemory(properties, pubsub),
                 () -> reachesWorkflows(runtime),
-                runtime instanceof InstanceSigns signs ? signs : InstanceSigns.NONE);
+                runtime instanceof InstanceSigns signs && signs.isStandalone(),
+                runtime instanceof InstanceSigns signs ? signs::seenInOutbox : () -> {});
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
                 databases.all(),

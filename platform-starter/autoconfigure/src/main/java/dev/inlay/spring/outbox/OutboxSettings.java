@@ -1,7 +1,6 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
-import dev.inlay.cluster.internal.InstanceSigns;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -15,7 +14,8 @@ import java.util.function.Predicate;
  * @param pollInterval the interval in which events of other instances are looked for
  * @param isInMemory whether the broker with a name loses its events with the process, so that they need no table
  * @param mayRelay false while this instance must leave the stored messages to another one
- * @param instances is told whenever another instance has renewed the lease of the outbox
+ * @param isStandalone whether this instance has neither a cluster nor a control plane
+ * @param onOtherOwner runs whenever another instance has renewed the lease of the outbox
  */
 @InternalApi
 public record OutboxSettings(
@@ -25,7 +25,8 @@ public record OutboxSettings(
         Duration pollInterval,
         Predicate<String> isInMemory,
         BooleanSupplier mayRelay,
-        InstanceSigns instances) {
+        boolean isStandalone,
+        Runnable onOtherOwner) {
 
     public OutboxSettings(
             String app,
@@ -34,7 +35,7 @@ public record OutboxSettings(
             Duration pollInterval,
             Predicate<String> isInMemory,
             BooleanSupplier mayRelay) {
-        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, InstanceSigns.NONE);
+        this(app, table, mayCreateTables, pollInterval, isInMemory, mayRelay, false, () -> {});
     }
 
     public OutboxSettings(

@@ -1,6 +1,5 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.message.RandomIds;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
@@ -40,7 +39,7 @@ final class RelayLease {
     private final String table;
     private final Schema schema;
     private final BooleanSupplier mayRelay;
-    private final InstanceSigns instances;
+    private final Runnable onOtherOwner;
     private final TimeSource time;
     private final String self;
     private volatile @Nullable Observation other;
@@ -53,8 +52,8 @@ final class RelayLease {
         this.table = tableOf(settings);
         this.schema = schema(database, settings);
         this.mayRelay = settings.mayRelay();
-        this.instances = settings.instances();
-        this.self = instances.isStandalone()
+        this.onOtherOwner = settings.onOtherOwner();
+        this.self = settings.isStandalone()
                 ? STANDALONE + RandomIds.uuid().substring(STANDALONE.length())
                 : RandomIds.uuid();
         this.time = time;
@@ -140,13 +139,13 @@ final class RelayLease {
                 && known.owner().equals(current.owner())
                 && known.beat() != current.beat()
                 && !current.owner().isEmpty()) {
-            instances.seenInOutbox();
+            onOtherOwner.run();
         }
         if (known == null || !known.owner().equals(current.owner()) || known.beat() != current.beat()) {
             known = current;
             other = current;
         }
-        boolean displaces = current.owner().startsWith(STANDALONE) && !instances.isStandalone();
+        boolean displaces = current.owner().startsWith(STANDALONE) && !self.startsWith(STANDALONE);
         if (!current.owner().isEmpty()
                 && !displaces
                 && time.since(known.since()).compareTo(EXPIRY) < 0) {

@@ -2,7 +2,6 @@ package dev.inlay.spring.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.UUID;
@@ -26,20 +25,11 @@ class RelayLeaseTests {
     }
 
     private RelayLease renewed(boolean isStandalone) {
-        InstanceSigns instances = new InstanceSigns() {
-            @Override
-            public boolean isStandalone() {
-                return isStandalone;
-            }
-
-            @Override
-            public void seenInOutbox() {
-                signsOfLife += isStandalone ? 1 : 0;
-            }
-        };
+        Runnable count = () -> signsOfLife += isStandalone ? 1 : 0;
         RelayLease lease = new RelayLease(
                 database,
-                new OutboxSettings("shop", "inlay_outbox", any -> true, LIMIT, any -> false, () -> true, instances),
+                new OutboxSettings(
+                        "shop", "inlay_outbox", any -> true, LIMIT, any -> false, () -> true, isStandalone, count),
                 stopped);
         lease.renew().block(LIMIT);
         return lease;

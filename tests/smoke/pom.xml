@@ -45,6 +45,7 @@
           <argLine>${surefire.jvm}</argLine>
           <systemPropertyVariables>
             <inlay.root>${maven.multiModuleProjectDirectory}</inlay.root>
+            <inlay.fork>${surefire.forkNumber}</inlay.fork>
             <inlay.version>${project.version}</inlay.version>
             <spring-boot.version>${spring-boot4.version}</spring-boot.version>
           </systemPropertyVariables>

@@ -71,6 +71,7 @@ class MovingJobsTests {
                         "--server.port=" + appPort,
                         "--inlay.api.enabled=true",
                         "--inlay.api.http-port=" + apiPort,
+                        "--inlay.internal-grpc-port=0",
                         "--inlay.api.grpc-port=0",
                         "--inlay.api.metrics-port=0")
                 .start(home);

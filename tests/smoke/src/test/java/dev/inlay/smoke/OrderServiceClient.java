@@ -18,9 +18,11 @@ final class OrderServiceClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Below the ports that the system gives to other programs while one starts, and apart from those of the other JVM with tests. */
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 100) * 200);
+    /**
+     * Below the ports that the system, {@code inlay run} and the tests of other modules take while a program starts, and apart from
+     * those of the other JVM with tests.
+     */
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(6000 + Integer.getInteger("inlay.fork", 1) * 500);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -14,12 +14,13 @@ import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
+import dev.inlay.process.log.LogOutput;
 import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import dev.inlay.testkit.internal.ConsoleOutput;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,8 +117,19 @@ class RabbitBindingTests {
 
     @Test
     void a_transient_queue_is_reported_unless_the_manifest_asks_for_it() {
-        assertThat(ConsoleOutput.during(() -> open(Map.of()))).contains("cure: set durable");
-        assertThat(ConsoleOutput.during(() -> open(Map.of("durable", "false")))).doesNotContain("cure: set durable");
+        assertThat(logOfOpening(Map.of())).contains("cure: set durable");
+        assertThat(logOfOpening(Map.of("durable", "false"))).doesNotContain("cure: set durable");
+    }
+
+    private String logOfOpening(Map<String, String> metadata) {
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        LogOutput.ofProcess().redirectTo(written);
+        try {
+            open(metadata);
+        } finally {
+            LogOutput.ofProcess().redirectTo(System.out);
+        }
+        return written.toString(UTF_8);
     }
 
     @Test

@@ -42,10 +42,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${surefire.jvm}</argLine>
+          <argLine>${surefire.jvm} -Dinlay.fork=${surefire.forkNumber}</argLine>
           <systemPropertyVariables>
             <inlay.root>${maven.multiModuleProjectDirectory}</inlay.root>
-            <inlay.fork>${surefire.forkNumber}</inlay.fork>
             <inlay.version>${project.version}</inlay.version>
             <spring-boot.version>${spring-boot4.version}</spring-boot.version>
           </systemPropertyVariables>

@@ -106,7 +106,7 @@ class ArchiveTests {
     @Test
     void leavesAClassArchiveToTheProcessThatMakesItUnlessThatWasKilledLongAgo() throws IOException {
         Files.deleteIfExists(unpacked.resolve("inlay-sidecar.shared"));
-        Path claim = Files.createDirectory(unpacked.resolve("inlay-sidecar.claim"));
+        Path claim = Files.createDirectories(unpacked.resolve("inlay-sidecar.claim"));
 
         assertThat(outputOf("--version")).doesNotContain("Preparing inlay-sidecar");
 

@@ -16,7 +16,7 @@ public enum CommitOrder {
         }
 
         @Override
-        boolean precedesCommit(SideEffect sideEffect, Commit commit) {
+        boolean precedesCommit(SideEffect sideEffect, Commit commit, String ownAppId) {
             return false;
         }
 
@@ -39,10 +39,15 @@ public enum CommitOrder {
             return mailbox.hasAccepted();
         }
 
-        /** If only some overwritten events were stored, the repeated step would give its tasks other ids. */
+        /**
+         * If only some overwritten events were stored, the repeated step would give its tasks other ids. A termination is the way out when
+         * another application is gone, so it must not wait until that application has heard of it.
+         */
         @Override
-        boolean precedesCommit(SideEffect sideEffect, Commit commit) {
-            return sideEffect.needsRecovery() && commit.replaced().isEmpty();
+        boolean precedesCommit(SideEffect sideEffect, Commit commit, String ownAppId) {
+            return sideEffect.needsRecovery()
+                    && commit.replaced().isEmpty()
+                    && !(sideEffect.leaves(ownAppId) && Step.terminates(commit.appended()));
         }
 
         /** The accepted events will be stored during the dispatch, when it is too late to repeat the step. */
@@ -60,7 +65,7 @@ public enum CommitOrder {
     /** Whether there are accepted events that the code may see only when they are in the inbox. */
     abstract boolean mustStoreEvents(Mailbox mailbox);
 
-    abstract boolean precedesCommit(SideEffect sideEffect, Commit commit);
+    abstract boolean precedesCommit(SideEffect sideEffect, Commit commit, String ownAppId);
 
     /** Whether a decided step must be taken again, with the events that have come since it began. */
     abstract boolean isOutdated(Step step, Instance instance, Mailbox mailbox);

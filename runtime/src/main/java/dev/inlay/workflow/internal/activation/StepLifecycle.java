@@ -173,7 +173,13 @@ final class StepLifecycle {
         if (run != null) {
             context.settings
                     .needed(SideEffectPlanner.of(context.instance, run, commit))
-                    .forEach(each -> (precedesCommit(each, commit) ? before : after).add(each));
+                    .forEach(each -> (order.precedesCommit(
+                                            each,
+                                            commit,
+                                            context.settings.rules().appId())
+                                    ? before
+                                    : after)
+                            .add(each));
         }
         if (phase instanceof Decided && !before.isEmpty()) {
             context.emit(new Command.Dispatch(step, before));
@@ -189,14 +195,6 @@ final class StepLifecycle {
                         commit,
                         Math.max(0, step.taken() - context.instance.inbox().size()),
                         after);
-    }
-
-    /** A termination is the way out when another application is gone, so it must not wait until that application has heard of it. */
-    private boolean precedesCommit(SideEffect sideEffect, Commit commit) {
-        String target = sideEffect.appId();
-        boolean isForeign =
-                !target.isEmpty() && !target.equals(context.settings.rules().appId());
-        return order.precedesCommit(sideEffect, commit) && !(isForeign && Step.terminates(commit.appended()));
     }
 
     /** Whether the last attempt has found no code with the workflow's name, which only a deployment can cure. */

@@ -61,6 +61,11 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
                 : event.getRouter().getTargetAppID();
     }
 
+    /** Whether it goes to an application other than this one. */
+    public boolean leaves(String ownAppId) {
+        return !appId().isEmpty() && !appId().equals(ownAppId);
+    }
+
     /** For {@link Kind#START_CHILD}. */
     public HistoryEvent startOfChild(String namespace) {
         ChildWorkflowInstanceCreatedEvent child = event.getChildWorkflowInstanceCreated();

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.block.BlockContext;
 import dev.inlay.pubsub.PublishRequest;
+import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
@@ -37,6 +38,11 @@ public final class BeanWorkflows {
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
+    }
+
+    /** The name by which the dashboard and the commands show the workflows of a class with {@link Workflow}. */
+    public static String nameOf(Class<?> type) {
+        return WorkflowClass.nameOf(type, type.getAnnotation(Workflow.class));
     }
 
     /**

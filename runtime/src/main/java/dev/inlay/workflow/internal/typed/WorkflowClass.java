@@ -118,6 +118,10 @@ final class WorkflowClass {
     }
 
     String name() {
+        return nameOf(type, annotation);
+    }
+
+    static String nameOf(Class<?> type, Workflow annotation) {
         return annotation.value().isEmpty() ? type.getSimpleName() : annotation.value();
     }
 

@@ -15,6 +15,7 @@ import dev.inlay.pubsub.Subscription;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.workflow.WorkflowType;
 import dev.inlay.state.StateStore;
+import dev.inlay.workflow.internal.typed.BeanWorkflows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -106,7 +107,9 @@ public final class StartupSummary implements ApplicationListener<AvailabilityCha
     private String registered(InlayRuntime runtime) {
         Map<String, Stream<String>> kinds = new LinkedHashMap<>();
         kinds.put(
-                "workflows", beans.getBeanProvider(WorkflowType.class).stream().map(WorkflowType::name));
+                "workflows",
+                beans.getBeanProvider(WorkflowType.class).stream()
+                        .map(workflow -> BeanWorkflows.nameOf(workflow.type())));
         kinds.put(
                 "actors",
                 runtime.client(RawActorClient.class).status().activeActors().keySet().stream()

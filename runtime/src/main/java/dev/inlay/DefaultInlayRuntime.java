@@ -59,7 +59,7 @@ import reactor.netty.resources.LoopResources;
  * <p>Invariants: components and clients exist from the beginning. The internal port is open only between {@link #serve}
  * and {@link #stopServing}.
  */
-final class DefaultInlayRuntime implements InlayRuntime, InstanceSigns {
+final class DefaultInlayRuntime implements InlayRuntime {
 
     /** The timeout for closing the event loops. They close immediately if nothing uses them. */
     private static final Duration EVENT_LOOPS_TIMEOUT = Duration.ofSeconds(2);
@@ -351,7 +351,7 @@ final class DefaultInlayRuntime implements InlayRuntime, InstanceSigns {
 
     @Override
     public <T> T client(Class<T> type) {
-        return blocks.client(type);
+        return type == InstanceSigns.class ? type.cast(topology.signs()) : blocks.client(type);
     }
 
     @Override
@@ -382,18 +382,6 @@ final class DefaultInlayRuntime implements InlayRuntime, InstanceSigns {
     @Override
     public @Nullable String secondInstanceWarning() {
         return topology.secondInstanceWarning();
-    }
-
-    @Override
-    public boolean isStandalone() {
-        return topology instanceof StandaloneTopology;
-    }
-
-    @Override
-    public void seenInOutbox() {
-        if (topology instanceof StandaloneTopology standalone) {
-            standalone.sole().seenInOutbox();
-        }
     }
 
     @Override

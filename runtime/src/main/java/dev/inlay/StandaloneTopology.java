@@ -1,5 +1,6 @@
 package dev.inlay;
 
+import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.cluster.internal.SoleInstance;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.job.internal.move.ApplicationScheduler;
@@ -37,5 +38,10 @@ record StandaloneTopology(Placement placement, JobScheduler scheduler, PeerCrede
     @Override
     public @Nullable String secondInstanceWarning() {
         return sole.secondInstanceWarning();
+    }
+
+    @Override
+    public InstanceSigns signs() {
+        return new InstanceSigns(true, sole::seenInOutbox);
     }
 }

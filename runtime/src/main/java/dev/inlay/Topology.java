@@ -3,6 +3,7 @@ package dev.inlay;
 import dev.inlay.access.AccessControl;
 import dev.inlay.cluster.ClusterSettings;
 import dev.inlay.cluster.ClusterStatus;
+import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.component.ComponentRegistry;
 import dev.inlay.peer.NameResolver;
@@ -108,6 +109,10 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
     /** As {@link InlayRuntime#clusterStatus}. */
     default @Nullable ClusterStatus clusterStatus() {
         return null;
+    }
+
+    default InstanceSigns signs() {
+        return new InstanceSigns(false, () -> {});
     }
 
     /** As {@link InlayRuntime#secondInstanceWarning}. */

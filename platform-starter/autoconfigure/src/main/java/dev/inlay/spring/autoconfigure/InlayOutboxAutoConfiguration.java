@@ -150,6 +150,7 @@ public class InlayOutboxAutoConfiguration {
             ListableBeanFactory beans,
             OutboxLifecycle lifecycle,
             ObjectProvider<MeterRegistry> meters) {
+        InstanceSigns signs = runtime.client(InstanceSigns.class);
         OutboxSettings settings = new OutboxSettings(
                 app.appId(),
                 properties.outbox().table(),
@@ -157,8 +158,8 @@ public class InlayOutboxAutoConfiguration {
                 properties.outbox().pollInterval(),
                 pubsub -> isInMemory(properties, pubsub),
                 () -> reachesWorkflows(runtime),
-                runtime instanceof InstanceSigns signs && signs.isStandalone(),
-                runtime instanceof InstanceSigns signs ? signs::seenInOutbox : () -> {});
+                signs.isStandalone(),
+                signs.seenInOutbox());
         RawPublishClient broker = runtime.client(RawPublishClient.class);
         Outbox outbox = lifecycle.use(new Outbox(
                 databases.all(),

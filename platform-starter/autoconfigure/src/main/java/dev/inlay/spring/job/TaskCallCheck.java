@@ -1,9 +1,8 @@
 package dev.inlay.spring.job;
 
 import dev.inlay.job.TaskCall;
+import dev.inlay.spring.internal.ClassFiles;
 import dev.inlay.spring.internal.call.ProxyCheck;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
@@ -29,8 +26,6 @@ import org.springframework.util.ReflectionUtils;
  * The class of a lambda does not identify its body, so all in its class that are for the same type are checked.
  */
 final class TaskCallCheck extends ClassVisitor {
-
-    private static final Logger LOG = LoggerFactory.getLogger(TaskCallCheck.class);
 
     /** @param signature the name and the descriptor */
     private record Call(String owner, String signature) {}
@@ -64,13 +59,8 @@ final class TaskCallCheck extends ClassVisitor {
     }
 
     private void read(Class<?> function, String source) {
-        try (InputStream file = function.getResourceAsStream("/" + source + ".class")) {
-            if (file != null) {
-                new ClassReader(file).accept(this, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-            }
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.debug("The class file of {} cannot be read", source, e);
-        }
+        ClassFiles.named(source, function)
+                .ifPresent(file -> file.accept(this, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
         if (!function.isHidden()) {
             bodies.keySet().stream()
                     .filter(method -> method.startsWith("call(" + typeDescriptor))

@@ -1,7 +1,7 @@
 package dev.inlay.spring.serving;
 
+import dev.inlay.spring.internal.ClassFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -33,10 +33,8 @@ final class TomcatLinkage {
     }
 
     private static void checkReferences(Class<?> type) throws IOException, ReflectiveOperationException {
-        ClassReader file;
-        try (InputStream bytes = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            file = new ClassReader(bytes);
-        }
+        ClassReader file = ClassFiles.of(type)
+                .orElseThrow(() -> new IOException("the class file of " + type.getName() + " cannot be read"));
         char[] buffer = new char[file.getMaxStringLength()];
         for (int index = 1; index < file.getItemCount(); index++) {
             int item = file.getItem(index);

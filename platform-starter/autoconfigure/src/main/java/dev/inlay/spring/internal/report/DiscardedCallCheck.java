@@ -1,6 +1,5 @@
 package dev.inlay.spring.internal.report;
 
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -37,7 +36,7 @@ public final class DiscardedCallCheck implements SmartInitializingSingleton {
                         warnOfCallsIn(each);
                     }
                 }
-            } catch (IOException | RuntimeException | LinkageError e) {
+            } catch (RuntimeException | LinkageError e) {
                 LOG.debug("The class of the bean '{}' cannot be read", name, e);
             }
         }
@@ -62,7 +61,7 @@ public final class DiscardedCallCheck implements SmartInitializingSingleton {
         return type.startsWith("dev.inlay.") && (type.endsWith("Client") || type.endsWith("Inbox"));
     }
 
-    private static void warnOfCallsIn(Class<?> type) throws IOException {
+    private static void warnOfCallsIn(Class<?> type) {
         for (DiscardedCalls.Call call : DiscardedCalls.in(type)) {
             LOG.warn(
                     "The call of {} in {}{} does nothing, because nobody subscribes to its result"

@@ -1,7 +1,6 @@
 package dev.inlay.spring.internal.report;
 
-import java.io.IOException;
-import java.io.InputStream;
+import dev.inlay.spring.internal.ClassFiles;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,6 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
-import org.springframework.util.ClassUtils;
 
 /** Finds the calls of Inlay's clients in a class file whose {@code Mono} or {@code Flux} nobody can subscribe to. */
 final class DiscardedCalls extends MethodVisitor {
@@ -32,13 +30,9 @@ final class DiscardedCalls extends MethodVisitor {
     }
 
     /** Empty for a class without a class file, as in a native image. */
-    static List<Call> in(Class<?> type) throws IOException {
+    static List<Call> in(Class<?> type) {
         DiscardedCalls calls = new DiscardedCalls();
-        try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
-            if (file != null) {
-                new ClassReader(file).accept(calls.forAllMethods(), ClassReader.SKIP_FRAMES);
-            }
-        }
+        ClassFiles.of(type).ifPresent(file -> file.accept(calls.forAllMethods(), ClassReader.SKIP_FRAMES));
         return calls.found;
     }
 

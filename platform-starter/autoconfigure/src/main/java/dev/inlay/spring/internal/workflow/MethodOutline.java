@@ -1,7 +1,6 @@
 package dev.inlay.spring.internal.workflow;
 
-import java.io.IOException;
-import java.io.InputStream;
+import dev.inlay.spring.internal.ClassFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
@@ -19,7 +17,6 @@ import org.springframework.asm.Label;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
-import org.springframework.util.ClassUtils;
 
 /** The calls and the {@code catch} blocks in the bytecode of a method. Classes have their internal names. */
 final class MethodOutline extends MethodVisitor {
@@ -47,31 +44,28 @@ final class MethodOutline extends MethodVisitor {
 
     /** Empty if the class file cannot be read. */
     static Map<Call, MethodOutline> allOf(Class<?> type) {
+        return ClassFiles.of(type).map(MethodOutline::allIn).orElse(Map.of());
+    }
+
+    private static Map<Call, MethodOutline> allIn(ClassReader reader) {
         Map<Call, MethodOutline> methods = new LinkedHashMap<>();
-        try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
-            ClassReader reader = new ClassReader(file);
-            ClassVisitor visitor = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-                @Override
-                public MethodVisitor visitMethod(
-                        int access,
-                        String name,
-                        String descriptor,
-                        @Nullable String signature,
-                        String @Nullable [] exceptions) {
-                    MethodOutline outline = new MethodOutline();
-                    if ((access & Opcodes.ACC_ABSTRACT) == 0) {
-                        methods.put(new Call(reader.getClassName(), name, descriptor), outline);
-                    }
-                    return outline;
+        ClassVisitor visitor = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+            @Override
+            public MethodVisitor visitMethod(
+                    int access,
+                    String name,
+                    String descriptor,
+                    @Nullable String signature,
+                    String @Nullable [] exceptions) {
+                MethodOutline outline = new MethodOutline();
+                if ((access & Opcodes.ACC_ABSTRACT) == 0) {
+                    methods.put(new Call(reader.getClassName(), name, descriptor), outline);
                 }
-            };
-            reader.accept(visitor, ClassReader.SKIP_FRAMES);
-            return methods;
-        } catch (IOException | RuntimeException e) {
-            LoggerFactory.getLogger(MethodOutline.class)
-                    .debug("The class file of {} cannot be read", type.getName(), e);
-            return Map.of();
-        }
+                return outline;
+            }
+        };
+        reader.accept(visitor, ClassReader.SKIP_FRAMES);
+        return methods;
     }
 
     List<Call> callsIn(Catch block) {

@@ -1,14 +1,13 @@
 package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.spring.InlayProperties;
+import dev.inlay.spring.internal.ClassFiles;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Run;
 import dev.inlay.workflow.Signal;
 import dev.inlay.workflow.Update;
 import dev.inlay.workflow.internal.typed.Findings;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +31,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds at the start what would make the replay of a workflow differ from its first run. It reads only the class itself, with its lambdas. */
@@ -143,13 +141,7 @@ final class WorkflowClassCheck extends ClassVisitor {
 
     static List<String> findings(Class<?> type) {
         WorkflowClassCheck check = new WorkflowClassCheck(type);
-        try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
-            if (file != null) {
-                new ClassReader(file).accept(check, ClassReader.SKIP_FRAMES);
-            }
-        } catch (IOException e) {
-            LOG.debug("The class file of {} cannot be read", type.getName(), e);
-        }
+        ClassFiles.of(type).ifPresent(file -> file.accept(check, ClassReader.SKIP_FRAMES));
         return check.findings.stream()
                 .filter(finding -> !check.recorded.contains(finding.method()))
                 .map(Finding::text)

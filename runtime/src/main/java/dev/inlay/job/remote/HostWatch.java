@@ -12,7 +12,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -30,7 +30,9 @@ final class HostWatch {
     private final List<String> configured;
     private final Function<String, ManagedChannel> connect;
     private final Consumer<List<String>> listener;
-    private final AtomicBoolean isFailing = new AtomicBoolean();
+
+    /** A scheduler that starts together with this process, as with {@code inlay run}, may miss the first attempts. */
+    private final AtomicLong failuresBeforeWarning = new AtomicLong(2);
 
     /** @param listener receives the addresses; it must not block */
     HostWatch(List<String> configured, Function<String, ManagedChannel> connect, Consumer<List<String>> listener) {
@@ -66,14 +68,14 @@ final class HostWatch {
     }
 
     private void received(List<String> addresses) {
-        isFailing.set(false);
+        failuresBeforeWarning.set(0);
         LOG.info("Connected and received scheduler hosts addresses: {}", addresses);
         listener.accept(addresses);
     }
 
-    /** Logs the first failure until the next success. */
+    /** Warns once until the next success. */
     private void failed(String address, Throwable error) {
-        if (isFailing.getAndSet(true)) {
+        if (failuresBeforeWarning.getAndDecrement() != 0) {
             LOG.debug("Failed to connect to scheduler host: {}: {}", address, GoStatus.text(error));
         } else {
             LOG.warn(

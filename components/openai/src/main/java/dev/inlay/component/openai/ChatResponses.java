@@ -31,6 +31,7 @@ final class ChatResponses {
                 text(choice.at("/message/refusal")),
                 calls,
                 choice.path("error").isObject() ? "error" : text(choice.path("finish_reason")),
+                choice.at("/error/code").asText(""),
                 usage(response.path("usage"))));
     }
 

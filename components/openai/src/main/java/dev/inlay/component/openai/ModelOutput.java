@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param refusal empty unless the model has declined
  * @param reason why the model has stopped, as Chat Completions say it
+ * @param errorCode empty unless the service has sent one with a fragment of the answer
  */
 record ModelOutput(
         String text,
         String refusal,
         List<ToolCall> calls,
         String reason,
+        String errorCode,
         @Nullable TokenUsage usage) {
 
     /** Services report these with the status 200 and a fragment of the answer. */
@@ -34,7 +36,9 @@ record ModelOutput(
      */
     ConversationResponse response(String model, @Nullable Integer maxTokens) {
         if (FAILURES.contains(reason)) {
-            throw new IllegalStateException("the service has broken off the answer, with the reason " + reason);
+            // The message is logged, so it quotes no free text of the response.
+            throw new IllegalStateException("the service has broken off the answer, with the reason "
+                    + (errorCode.matches("[a-z_]{1,40}|\\d{3}") ? errorCode : reason));
         }
         String reported = finishReason();
         String finishReason = reported.equals(ConversationResponse.TOOL_CALLS) && endsInCutOffCall(maxTokens)

@@ -46,6 +46,7 @@ final class ResponsesOutput {
                 refusal.toString(),
                 calls,
                 reason(response),
+                response.at("/error/code").asText(""),
                 usage(response.path("usage"))));
     }
 

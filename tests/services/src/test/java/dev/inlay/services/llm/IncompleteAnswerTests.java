@@ -124,7 +124,8 @@ class IncompleteAnswerTests {
         service.respond(200, """
                 {"choices": [{"finish_reason": null, "error": {"code": 502}, "message": {"content": "The total is 1"}}]}""");
 
-        assertThat(failureOf(service.model("openai").converse(HI))).hasMessageContaining("has broken off");
+        assertThat(failureOf(service.model("openai").converse(HI)))
+                .hasMessageContaining("has broken off the answer, with the reason 502");
     }
 
     @Test

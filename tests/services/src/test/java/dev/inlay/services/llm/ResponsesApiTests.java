@@ -135,16 +135,22 @@ class ResponsesApiTests {
         LanguageModel model = service.model("openai");
         String incomplete = """
                 {"status": "incomplete", "incomplete_details": {"reason": "max_output_tokens"}, "output": [%s]}""";
+        String failed = """
+                {"status": "failed", "error": {"code": "%s"}, "output": []}""";
         service.respond(400, REFERRAL)
                 .respond(200, incomplete.formatted(""))
                 .respond(200, incomplete.formatted("{\"type\": \"function_call\", \"name\": \"time\"}"))
                 .respond(200, """
                         {"status": "completed", "output": [{"type": "function_call", "status": "incomplete", "name": "time"}]}""")
-                .respond(200, "{\"status\": \"failed\", \"output\": []}");
+                .respond(200, failed.formatted("server_error"))
+                .respond(200, failed.formatted("the prompt is Hi"));
 
         assertThat(result(model.converse(HI)).finishReason()).isEqualTo("length");
         assertThat(failureOf(model.converse(HI))).hasMessageContaining("raise maxTokens");
         assertThat(failureOf(model.converse(HI))).hasMessageContaining("raise maxTokens");
-        assertThat(failureOf(model.converse(HI))).hasMessageContaining("has broken off");
+        assertThat(failureOf(model.converse(HI)))
+                .hasMessageEndingWith("has broken off the answer, with the reason server_error");
+        assertThat(failureOf(model.converse(HI)))
+                .hasMessageEndingWith("has broken off the answer, with the reason error");
     }
 }

@@ -3,14 +3,12 @@ package dev.inlay.brokers;
 import static dev.inlay.brokers.RabbitFixture.eventually;
 import static dev.inlay.testkit.component.Calls.await;
 import static dev.inlay.testkit.component.Calls.failureOf;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inlay.binding.BindingEvent;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
-import dev.inlay.process.log.LogOutput;
 import dev.inlay.pubsub.BrokerMessage;
 import dev.inlay.pubsub.MessageBroker;
 import dev.inlay.testkit.binding.InputBindingKit;
@@ -18,7 +16,6 @@ import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
 import dev.inlay.testkit.kafka.KafkaServer;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -119,16 +116,10 @@ class KafkaBindingTests {
                 .create(InputBinding.class);
         await(binding.init());
 
-        ByteArrayOutputStream written = new ByteArrayOutputStream();
-        LogOutput.ofProcess().redirectTo(written);
-        try {
-            binding.read(Mono.never(), event -> Mono.empty()).subscribe(done -> {}, closed -> {});
-        } finally {
-            LogOutput.ofProcess().redirectTo(System.out);
-        }
+        String log = ProcessLog.during(
+                () -> binding.read(Mono.never(), event -> Mono.empty()).subscribe(done -> {}, closed -> {}));
         await(binding.close());
 
-        String log = written.toString(UTF_8);
         assertThat(log.contains("is skipped and lost (cure: set consumeRetryEnabled"))
                 .as(log)
                 .isEqualTo(isWarned);

@@ -14,13 +14,11 @@ import dev.inlay.binding.BindingException;
 import dev.inlay.binding.BindingRequest;
 import dev.inlay.binding.InputBinding;
 import dev.inlay.binding.OutputBinding;
-import dev.inlay.process.log.LogOutput;
 import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,14 +120,7 @@ class RabbitBindingTests {
     }
 
     private String logOfOpening(Map<String, String> metadata) {
-        ByteArrayOutputStream written = new ByteArrayOutputStream();
-        LogOutput.ofProcess().redirectTo(written);
-        try {
-            open(metadata);
-        } finally {
-            LogOutput.ofProcess().redirectTo(System.out);
-        }
-        return written.toString(UTF_8);
+        return ProcessLog.during(() -> open(metadata));
     }
 
     @Test

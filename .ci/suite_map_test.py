@@ -63,5 +63,5 @@ class SuiteMapTest(unittest.TestCase):
         self.assertIn("installation", self.selected_by("k8s/charts/inlay/values.yaml"))
 
     def test_a_component_does_not_select_the_suite_of_another_one(self):
-        self.assertEqual(self.selected_by("components/vault/pom.xml"), {"vault", "sidecar"})
+        self.assertEqual(self.selected_by("components/vault/pom.xml"), {"vault", "sidecar", "releases"})
         self.assertEqual(self.selected_by("README.md"), set())

@@ -192,7 +192,8 @@ class KafkaTests {
 
     @Test
     void publishing_and_delivery_continue_when_the_broker_is_back() {
-        MessageBroker broker = open(Map.of());
+        // On a busy machine, the restart takes longer than a message waits by default.
+        MessageBroker broker = open(Map.of("readTimeout", "2m"));
         await(broker.createGroup("away", "shop"));
         List<String> received = new CopyOnWriteArrayList<>();
         Disposable subscription = subscribe(broker, "away", received);

@@ -11,7 +11,7 @@ spring:
       shutdown-quiet-period: 0s
 
 inlay:
-  defaults: 2
+  defaults: 3
 
 server:
   port: ${APP_PORT:0}

@@ -23,7 +23,7 @@ spring:
       enabled: true
 
 inlay:
-  defaults: 2
+  defaults: 3
   state:
     # Each order that is stored is also published, in the same transaction.
     metadata:

@@ -53,7 +53,7 @@ import org.springframework.util.unit.DataSize;
  *     application if the application has a mapper or a web stack of its own, otherwise to standard.
  * @param cluster Settings of the cluster that several instances form through their database, without a control plane.
  * @param workflows Settings of workflows.
- * @param defaults Version of the defaults of other properties: 1 for the original ones, or 2, which is recommended. A property
+ * @param defaults Version of the defaults of other properties: from 1, the original ones, to 3, which is recommended. A property
  *     that the application sets keeps its value.
  * @param exactJson Whether values in state, actors, events, calls and jobs are read with the offsets of their times, the order of
  *     their sets, and flags such as isPaid. Defaults to false, but to true with inlay.defaults=2.

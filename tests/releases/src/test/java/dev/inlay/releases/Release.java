@@ -40,9 +40,13 @@ final class Release {
         this.commit = commit;
     }
 
-    /** Oldest first. */
+    /** Oldest first. With {@code -Dinlay.releases=newest} only that one, so that no other release is built. */
     static List<Release> all() {
-        return ALL;
+        return "newest".equals(System.getProperty("inlay.releases")) ? List.of(newest()) : ALL;
+    }
+
+    static Release newest() {
+        return ALL.get(ALL.size() - 1);
     }
 
     static Release named(String name) {

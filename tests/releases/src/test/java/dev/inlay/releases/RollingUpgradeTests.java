@@ -74,7 +74,7 @@ class RollingUpgradeTests {
     }
 
     private void upgrade(String... store) throws IOException {
-        Repository release = Release.all().get(Release.all().size() - 1).repository();
+        Repository release = Release.newest().repository();
         Application.compile(
                 Release.PROGRAMS.resolve("cluster"), release.dependencies(STARTER), folder.resolve("classes"));
         for (int i = 0; i < INSTANCES; i++) {
@@ -107,7 +107,7 @@ class RollingUpgradeTests {
         rollBackWithABacklog(release, store);
     }
 
-    /** The jobs wait in the queue of their method, which the release does not know. */
+    /** The jobs wait in the queue of their method, where the release must find them. */
     private void rollBackWithABacklog(Repository release, String... store) throws IOException {
         started.clear();
         start(

@@ -41,8 +41,7 @@ class SampleTests {
 
     /** The guides of the first release have only snippets, which {@link FirstReleaseTests} runs. */
     static Stream<Arguments> releasesWithCompiledGuides() {
-        return releases()
-                .filter(arguments -> !arguments.get()[0].equals(Release.all().get(0)));
+        return releases().filter(arguments -> !arguments.get()[0].equals(Release.named("002a84f9")));
     }
 
     @ParameterizedTest

@@ -21,9 +21,10 @@ class StarterTests {
 
     /** The starter of the first release brought a web server, as its exceptions say. */
     static Stream<Arguments> starters() {
-        return Release.all().stream().skip(1).flatMap(release -> Stream.of(
-                        "inlay-spring-boot-starter", "inlay-spring-boot4-starter")
-                .map(starter -> Arguments.of(release, starter)));
+        return Release.all().stream()
+                .filter(release -> !release.equals(Release.named("002a84f9")))
+                .flatMap(release -> Stream.of("inlay-spring-boot-starter", "inlay-spring-boot4-starter")
+                        .map(starter -> Arguments.of(release, starter)));
     }
 
     @ParameterizedTest

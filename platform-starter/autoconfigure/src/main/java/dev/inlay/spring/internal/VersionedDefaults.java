@@ -41,6 +41,9 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
             new Change(2, "inlay.background.spring-advice", "true"),
             new Change(2, "inlay.background.strict", "true"));
 
+    /** Only this version may get more rows, and only until it is released. */
+    private static final int LATEST = 3;
+
     private static final String PROPERTY = "inlay.defaults";
     private static final String SOURCE_NAME = "inlayVersionedDefaults";
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("inlay");
@@ -91,8 +94,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
 
     private static int version(Binder binder) {
         String value = binder.bind(PROPERTY, String.class).orElse("1");
-        int latest = CHANGES.get(CHANGES.size() - 1).version();
-        for (int version = 1; version <= latest; version++) {
+        for (int version = 1; version <= LATEST; version++) {
             if (Integer.toString(version).equals(value.strip())) {
                 return version;
             }
@@ -100,7 +102,7 @@ public final class VersionedDefaults implements ConfigurationPropertiesBindHandl
         throw new InvalidConfigurationPropertyValueException(
                 PROPERTY,
                 value,
-                "This release of Inlay has no such version of the defaults. Set it to " + latest
+                "This release of Inlay has no such version of the defaults. Set it to " + LATEST
                         + " for the recommended defaults or to 1 for the original ones, or upgrade Inlay.");
     }
 }

@@ -65,6 +65,18 @@ class VersionedDefaultsTests {
     }
 
     @Test
+    void a_released_version_gets_no_further_default() {
+        assertThat(VersionedDefaults.CHANGES)
+                .filteredOn(change -> change.version() <= 2)
+                .hasSize(12);
+    }
+
+    @Test
+    void version_3_includes_the_defaults_of_version_2() {
+        runner.withPropertyValues("inlay.defaults=3").run(context -> assertJobs(context, true, false));
+    }
+
+    @Test
     void each_row_changes_an_ordinary_property() {
         assertThat(bind(Map.of())).isEqualTo(bind(Map.of("inlay.unknown", "true")));
         assertThat(VersionedDefaults.CHANGES)
@@ -154,11 +166,11 @@ class VersionedDefaultsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "3", "latest", ""})
+    @ValueSource(strings = {"0", "4", "latest", ""})
     void an_unknown_version_stops_the_start_with_cause_and_fix(String version) {
         runner.withPropertyValues("inlay.defaults=" + version).run(context -> assertThat(context)
                 .getFailure()
                 .rootCause()
-                .hasMessageContainingAll("inlay.defaults", "'" + version + "'", "no such version", "Set it to 2"));
+                .hasMessageContainingAll("inlay.defaults", "'" + version + "'", "no such version", "Set it to 3"));
     }
 }

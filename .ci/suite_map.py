@@ -9,9 +9,7 @@ import subprocess
 from pathlib import Path
 from typing import NamedTuple
 
-from maven_modules import Modules
-
-TEST_SOURCES = "/src/test/java/"
+TEST_SOURCES = re.compile("/src/test/(?:java|kotlin)/")
 # The step for the modules that no other step has. It runs only the tests with this tag.
 SLOW = "slow"
 
@@ -23,8 +21,6 @@ class Suite(NamedTuple):
     step: str
     # The source files of its test classes; none if the suite is the whole step.
     tests: tuple[str, ...]
-    modules: frozenset[str]
-    paths: tuple[str, ...]
 
     def __str__(self):
         return f"{self.step}/{self.name}"
@@ -35,13 +31,15 @@ def git(root, *arguments):
 
 
 def class_name(source):
-    return source.partition(TEST_SOURCES)[2].removesuffix(".java").replace("/", ".")
+    return TEST_SOURCES.split(source)[1].rpartition(".")[0].replace("/", ".")
 
 
-def below(files, paths):
-    """Returns the files that are one of the paths, or in one of them."""
-    prefixes = tuple(path + "/" for path in paths)
-    return {file for file in files if (file + "/").startswith(prefixes)}
+def module_of(source):
+    return TEST_SOURCES.split(source)[0]
+
+
+def matching(files, patterns):
+    return sorted({file for pattern in patterns for file in fnmatch.filter(files, pattern)})
 
 
 class SuiteMap:
@@ -50,15 +48,13 @@ class SuiteMap:
     def __init__(self, root):
         self.root = Path(root)
         listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
-        self.files = sorted({file for file in listed if (self.root / file).is_file()})
-        self.modules = Modules(root, self.files)
-        self.module_of = {file: self.modules.of(file) for file in self.files}
-        self.test_classes = fnmatch.filter(self.files, f"*{TEST_SOURCES}*Tests.java")
-        self.ini = configparser.ConfigParser(interpolation=configparser.ExtendedInterpolation())
+        self.files = sorted({file for file in listed if (self.root / file).is_file() and not file.startswith(".ci/passed/")})
+        self.test_sources = [file for file in self.files if TEST_SOURCES.search(file)]
+        self.ini = configparser.ConfigParser()
         self.ini.read_string(self.text(".ci/suites.ini"))
         self.step_of = {module: step for step in self.ini["steps"] for module in self.words("steps", step)}
-        self.known = below(self.files, self.words("known", "paths"))
-        self.names = [name for name in self.ini.sections() if name not in ("steps", "group", "known")]
+        self.test_classes = [file for file in self.test_sources if self._needs_a_suite(file)]
+        self.names = [name for name in self.ini.sections() if name != "steps"]
         self.suites = [suite for name in self.names for suite in self._parts(name)]
 
     def words(self, section, key):
@@ -67,40 +63,36 @@ class SuiteMap:
     def text(self, file):
         return (self.root / file).read_text(encoding="utf-8")
 
-    def matching(self, pattern):
-        return fnmatch.filter(self.test_classes, "*" + TEST_SOURCES + pattern)
-
     def inputs(self, suite):
-        needed = self.modules.with_dependencies(suite.modules | below(self.modules, suite.paths))
-        files = {file for file in self.files if self.module_of[file] in needed and not file.endswith(".md")} - self.known
-        files |= below(self.files, suite.paths)
-        files = {file for file in files if "/src/test/" not in file or self.module_of[file] in suite.modules}
-        if suite.tests:
-            files = files.difference(*map(self._unreferenced_tests, suite.modules))
-        return files.union(suite.tests, below(self.files, [path for path in suite.paths if "/src/test/" in path]))
+        code = {file for file in self.files if not file.endswith(".md")}.difference(self.test_sources)
+        helpers = [self._test_helpers(module) for module in set(map(module_of, suite.tests))]
+        return code.union(suite.tests, matching(self.files, self.words(suite.name, "reads")), *helpers)
 
     def hash(self, suite):
         lines = [*suite.tests, *(f"{self._hash_of_file(file)} {file}" for file in sorted(self.inputs(suite)))]
         return hashlib.sha256("\0".join(lines).encode()).hexdigest()
 
+    def _needs_a_suite(self, file):
+        """Returns whether the file is a test class that a step with several suites runs."""
+        if not Path(file).stem.endswith("Tests"):
+            return False
+        source = self.text(file)
+        return not re.search(r"^(public )?abstract class", source, re.M) and (module_of(file) in self.step_of or f'Tag("{SLOW}")' in source)
+
     def _parts(self, name):
-        paths = self.words(name, "paths")
-        if modules := self.words(name, "modules"):
-            return [Suite(name, name, (), frozenset(below(self.modules, modules)), paths)]
+        if not self.words(name, "tests"):
+            return [Suite(name, name, ())]
         by_step = {}
-        for test in sorted({test for pattern in self.words(name, "tests") for test in self.matching(pattern)}):
-            step = self.step_of.get(self.module_of[test], SLOW)
-            source = self.text(test)
-            if not re.search(r"^(public )?abstract class", source, re.M) and (step != SLOW or f'Tag("{SLOW}")' in source):
-                by_step.setdefault(step, []).append(test)
-        return [Suite(name, step, tuple(tests), frozenset(map(self.module_of.get, tests)), paths) for step, tests in by_step.items()]
+        for test in matching(self.test_classes, self.words(name, "tests")):
+            by_step.setdefault(self.step_of.get(module_of(test), SLOW), []).append(test)
+        return [Suite(name, step, tuple(tests)) for step, tests in by_step.items()]
 
     @functools.cache
-    def _unreferenced_tests(self, module):
-        """Returns the test classes that no other class names, and which therefore cannot change the result of another one."""
-        sources = [file for file in self.files if file.startswith(module + TEST_SOURCES) and file.endswith(".java")]
+    def _test_helpers(self, module):
+        """Returns the test sources without the test classes that no other class names: those cannot change the result of another one."""
+        sources = [file for file in self.test_sources if module_of(file) == module]
         named = {name for file in sources for name in re.findall(r"\b[A-Z]\w*Tests\b", self.text(file)) if name != Path(file).stem}
-        return {file for file in sources if file.endswith("Tests.java") and Path(file).stem not in named}
+        return {file for file in sources if not Path(file).stem.endswith("Tests") or Path(file).stem in named}
 
     @functools.cache
     def _hash_of_file(self, file):

@@ -1,5 +1,4 @@
 """Runs .ci/run in a small repository, whose mvnw writes the reports that a test asks for."""
-import json
 import os
 import shutil
 import subprocess
@@ -12,21 +11,21 @@ from suite_map import SuiteMap, git
 
 SUITES = """
 [steps]
-[known]
-paths = .ci runtime/pubsub
 [kafka]
-tests = a/Kafka*
-paths = runtime/pubsub
+tests = kafka/*
+reads = docs/kafka.md
 [vault]
-tests = a/Vault*
+tests = vault/*
+needs = pgbouncer
 [cli]
-tests = a/Cli*
+tests = cli/*
+packages = cli
 [boot4]
-modules = cli
 """
 
 # The variable with the name of a class has the content of its test case, or "crash" for no report.
 MAVEN = r"""#!/bin/bash
+echo "mvnw $*" >>target/commands
 [[ $* = *-Pslow* || $* = *-Pboot4* ]] || exit 0
 for source in */src/test/java/a/*Tests.java; do
   class=$(basename "$source" .java)
@@ -50,14 +49,8 @@ class SuiteRecordsTest(unittest.TestCase):
         self.write(".ci/suites.ini", SUITES)
         self.write(".gitignore", "target/")
         self.write("mvnw", MAVEN).chmod(0o755)
-        self.write("target/bin/dpkg-query", "#!/bin/sh\necho installed").chmod(0o755)
-        self.write("pom.xml", "<project><artifactId>root</artifactId><properties><base>runtime</base></properties></project>")
-        for module, dependency in {"runtime": "other", "kafka": "runtime", "vault": "${base}", "cli": "other"}.items():
-            self.write(
-                module + "/pom.xml",
-                f"""<project><parent><artifactId>root</artifactId></parent><artifactId>{module}</artifactId><id>boot4</id>
-                <dependencies><dependency><artifactId>{dependency}</artifactId></dependency></dependencies></project>""",
-            )
+        self.write("target/bin/dpkg-query", "#!/bin/sh\necho query $4 >>target/commands; echo installed").chmod(0o755)
+        self.write("cli/pom.xml", "<id>boot4</id>")
         for module, name in [("kafka", "Kafka"), ("kafka", "KafkaFault"), ("vault", "Vault"), ("cli", "Cli")]:
             self.write(f"{module}/src/test/java/a/{name}Tests.java", '@Tag("slow") class T extends BaseTests')
         self.write("runtime/pubsub/Event.java", "")
@@ -80,56 +73,61 @@ class SuiteRecordsTest(unittest.TestCase):
         return [suite.name for suite in suite_records.pending(SuiteMap(self.root), step)]
 
     def test_a_run_resumes_with_the_suites_that_have_not_passed(self):
-        self.run_script("suites", passes=False, VaultTests="<failure/>", AFTERWARDS="exit 1")
+        self.run_script("all", passes=False, VaultTests="<failure/>", AFTERWARDS="exit 1")
         self.assertIn("slow/vault boot4/boot4", self.run_script("status", passes=False))
-        self.assertEqual(json.loads((self.root / ".ci/passed/slow/kafka.json").read_text())["passed"], 2)
-        excludes = suite_records.excludes(SuiteMap(self.root), "slow")
-        self.assertEqual(excludes, ["**/*$*", "a/KafkaFaultTests.java", "a/KafkaTests.java", "a/CliTests.java"])
-        self.assertEqual([line for line in self.run_script("suites slow").splitlines() if line.startswith("ran ")], ["ran VaultTests"])
-        self.run_script("suites")
+        self.assertEqual([line for line in self.run_script("all slow").splitlines() if line.startswith("ran ")], ["ran VaultTests"])
+        self.run_script("all")
         self.run_script("status")
 
     def test_a_terminated_run_records_the_complete_suites(self):
-        self.run_script("suites", passes=False, KafkaFaultTests="crash", AFTERWARDS="kill $PPID")
+        self.run_script("all", passes=False, KafkaFaultTests="crash", AFTERWARDS="kill $PPID")
         self.assertEqual(self.pending(), ["kafka"])
 
     def test_the_report_of_some_nested_classes_is_no_evidence(self):
         self.write("cli/src/test/java/a/CliTests.java", '@Tag("slow") class T { @Nested class One {} @Nested class Two {} }')
         one, two = (f"</testcase><testcase classname='a.CliTests${name}' name='works'>" for name in ["One", "Two"])
-        self.run_script("suites", passes=False, CliTests=one, AFTERWARDS="exit 1")
+        self.run_script("all", passes=False, CliTests=one, AFTERWARDS="exit 1")
         self.assertEqual(self.pending(), ["cli"])
-        self.run_script("suites", passes=False, CliTests=one + two, AFTERWARDS="exit 1")
+        self.run_script("all", passes=False, CliTests=one + two, AFTERWARDS="exit 1")
         self.assertEqual(self.pending(), [])
 
     def test_a_class_that_does_not_run_fails_the_step(self):
-        self.assertIn("did not run, such as a.KafkaFaultTests", self.run_script("suites", passes=False, KafkaFaultTests="crash"))
+        for command in ["all", "kafka"]:
+            self.assertIn("did not run, such as a.KafkaFaultTests", self.run_script(command, passes=False, KafkaFaultTests="crash"))
 
     def test_skipped_tests_are_no_evidence(self):
-        self.run_script("suites", passes=False, KafkaTests="<skipped/>", VaultTests="<skipped message='no DAPR_BIN'/>")
+        self.run_script("all", passes=False, KafkaTests="<skipped/>", VaultTests="<skipped message='no DAPR_BIN'/>")
         self.assertEqual(self.pending(), ["kafka", "vault"])
 
     def test_a_whole_step_is_not_recorded_if_its_build_fails(self):
-        self.run_script("suites boot4", passes=False, AFTERWARDS="exit 1")
+        self.run_script("all boot4", passes=False, AFTERWARDS="exit 1")
         self.assertEqual(self.pending("boot4"), ["boot4"])
 
     def test_a_suite_whose_inputs_change_during_the_run_is_not_recorded(self):
-        self.run_script("suites", passes=False, AFTERWARDS="echo new >runtime/pubsub/Event.java")
+        self.run_script("all", passes=False, AFTERWARDS="mkdir docs; echo new >docs/kafka.md")
         self.assertEqual(self.pending(), ["kafka"])
 
-    def test_nothing_is_recorded_for_the_programs_of_an_earlier_build(self):
-        self.assertIn("No suite is recorded", self.run_script("slow"))
+    def test_only_the_check_of_a_release_writes_and_reads_records(self):
+        self.run_script("slow")
         self.assertEqual(self.pending(), ["kafka", "vault", "cli"])
+        self.run_script("all")
+        self.assertIn("ran CliTests", self.run_script("cli", passes=False, CliTests="<error/>"))
 
-    def test_a_failure_deletes_an_earlier_record(self):
-        self.run_script("programs slow")
-        self.run_script("programs slow", passes=False, CliTests="<error/>")
-        self.assertEqual(self.pending(), ["cli"])
+    def test_a_named_suite_builds_and_installs_only_what_it_needs(self):
+        for suite, expected in {"kafka": [], "vault": ["query pgbouncer"], "cli": ["mvnw -B package -Dmaven.test.skip -Preleases -pl cli -am"]}.items():
+            commands = self.write("target/commands", "")
+            self.run_script(suite)
+            _version, *preparations, test = commands.read_text().splitlines()
+            self.assertEqual(preparations, expected)
+            self.assertIn(f"-pl {suite} -am test", test)
+
+    def test_an_unknown_name_is_refused_with_the_names_of_the_suites(self):
+        self.assertIn("'kafak' (expected: all, status, or some of kafka vault cli boot4)", self.run_script("kafak", passes=False))
 
     def test_a_file_selects_the_suites_that_depend_on_it(self):
-        self.run_script("suites slow")
+        self.run_script("all slow")
         for file, suites in {
-            "runtime/pubsub/New.java": ["kafka"],
-            "runtime/Unknown.java": ["kafka", "vault"],
+            "docs/kafka.md": ["kafka"],
             "unknown.config": ["kafka", "vault", "cli"],
             "vault/src/test/java/a/Server.java": ["vault"],
             "vault/src/test/java/a/BaseTests.java": ["vault"],
@@ -141,9 +139,9 @@ class SuiteRecordsTest(unittest.TestCase):
             self.assertEqual(self.pending(), suites, file)
             path.unlink()
         (self.root / "runtime/pubsub/Event.java").rename(self.root / "runtime/pubsub/Message.java")
-        self.assertEqual(self.pending(), ["kafka"])
+        self.assertEqual(self.pending(), ["kafka", "vault", "cli"])
 
     def test_a_record_with_a_merge_conflict_is_pending(self):
-        self.run_script("suites slow")
+        self.run_script("all slow")
         self.write(".ci/passed/slow/cli.json", "<<<<<<< HEAD")
         self.assertEqual(self.pending(), ["cli"])

@@ -1,17 +1,20 @@
-# Runs every step of .ci/run in full, whatever .ci/passed says, so that anyone can check those records.
+# A change gets .ci/run. Each night, on request and for a tag, the suites of ".ci/run all" run in parallel jobs, whatever .ci/passed says.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 defaults:
@@ -20,7 +23,7 @@ defaults:
 
 jobs:
   debian:
-    name: ${{ matrix.steps }}
+    name: ${{ matrix.steps || 'every change' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     # The steps install Debian's packages. Tests wait for the end of killed processes, which an init process has to reap.
@@ -30,13 +33,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps:
-          - verify
-          - lint site
-          - programs slow
-          - programs integration
-          - programs smoke gradle browser
-          - programs boot4
+        steps: >-
+          ${{ fromJSON((github.ref_type == 'tag' || (github.event_name != 'push' && github.event_name != 'pull_request'))
+          && '["verify samples", "lint site", "slow", "integration", "smoke tutorial gradle browser", "boot4"]' || '[""]') }}
     env:
       LANG: C.UTF-8
     steps:
@@ -70,6 +69,7 @@ jobs:
           path: '**/target/surefire-reports'
 
   docker:
+    if: github.ref_type == 'tag' || (github.event_name != 'push' && github.event_name != 'pull_request')
     name: ${{ matrix.steps }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -77,10 +77,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - steps: programs images compose
-          - steps: programs images kubernetes
+          - steps: compose
+          - steps: kubernetes
             cluster: true
-          - steps: programs images operations
+          - steps: operations
             cluster: true
     steps:
       - uses: actions/checkout@v6

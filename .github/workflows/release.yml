@@ -9,7 +9,11 @@ permissions:
   contents: read
 
 jobs:
+  check:
+    uses: ./.github/workflows/ci.yml
+
   build:
+    needs: check
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -21,7 +25,6 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: .ci/run verify
       - run: .ci/release "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v6
         with:

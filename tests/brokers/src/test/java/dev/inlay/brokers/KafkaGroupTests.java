@@ -197,6 +197,14 @@ class KafkaGroupTests {
     }
 
     @Test
+    void no_message_waits_in_a_topic_that_does_not_exist() {
+        MessageBroker broker = open(TimeSource.system());
+
+        assertThat(await(broker.countWaiting("absent", "shop"))).isZero();
+        assertThat(await(broker.peek("absent", "shop", 10).collectList())).isEmpty();
+    }
+
+    @Test
     void dead_letters_are_kept_while_those_of_another_topic_are_taken() {
         MessageBroker broker = open(TimeSource.system());
         await(broker.createGroup("unpaid", DEAD_LETTER_GROUP));

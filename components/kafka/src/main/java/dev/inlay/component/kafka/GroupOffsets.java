@@ -19,6 +19,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads and writes the offsets of consumer groups. Methods block. Thread-safe. */
 final class GroupOffsets {
@@ -150,8 +151,16 @@ final class GroupOffsets {
                 .orElse(0);
     }
 
-    /** The group's places in a topic. */
+    /** The group's places in a topic. A topic that does not exist, or that Kafka is still creating, has none. */
     Map<TopicPartition, Place> places(String topic, String group, Instant now) {
+        try {
+            return placesInExistingTopic(topic, group, now);
+        } catch (UnknownTopicOrPartitionException absent) {
+            return Map.of();
+        }
+    }
+
+    private Map<TopicPartition, Place> placesInExistingTopic(String topic, String group, Instant now) {
         Map<TopicPartition, Long> starts = starts(topic, group, now).offsets();
         Map<TopicPartition, Long> firsts = offsets(starts.keySet(), OffsetSpec.earliest());
         Map<TopicPartition, Place> places = new HashMap<>();

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
 import org.springframework.asm.MethodVisitor;
@@ -59,8 +58,7 @@ final class TaskCallCheck extends ClassVisitor {
     }
 
     private void read(Class<?> function, String source) {
-        ClassFiles.named(source, function)
-                .ifPresent(file -> file.accept(this, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
+        ClassFiles.visit(source, function, this);
         if (!function.isHidden()) {
             bodies.keySet().stream()
                     .filter(method -> method.startsWith("call(" + typeDescriptor))

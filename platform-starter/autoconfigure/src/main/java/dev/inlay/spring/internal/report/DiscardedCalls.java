@@ -4,7 +4,6 @@ import dev.inlay.spring.internal.ClassFiles;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
 import org.springframework.asm.Label;
@@ -32,7 +31,7 @@ final class DiscardedCalls extends MethodVisitor {
     /** Empty for a class without a class file, as in a native image. */
     static List<Call> in(Class<?> type) {
         DiscardedCalls calls = new DiscardedCalls();
-        ClassFiles.of(type).ifPresent(file -> file.accept(calls.forAllMethods(), ClassReader.SKIP_FRAMES));
+        ClassFiles.visit(type, calls.forAllMethods());
         return calls.found;
     }
 

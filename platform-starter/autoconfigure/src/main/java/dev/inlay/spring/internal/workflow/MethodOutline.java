@@ -44,7 +44,7 @@ final class MethodOutline extends MethodVisitor {
 
     /** Empty if the class file cannot be read. */
     static Map<Call, MethodOutline> allOf(Class<?> type) {
-        return ClassFiles.of(type).map(MethodOutline::allIn).orElse(Map.of());
+        return ClassFiles.read(type, MethodOutline::allIn).orElse(Map.of());
     }
 
     private static Map<Call, MethodOutline> allIn(ClassReader reader) {

@@ -9,7 +9,6 @@ import dev.inlay.block.ActorServices;
 import dev.inlay.block.BlockContext;
 import dev.inlay.block.BlockInstances;
 import dev.inlay.cluster.ClusterStatus;
-import dev.inlay.cluster.internal.InstanceSigns;
 import dev.inlay.codec.GuardedCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.component.ComponentHandle;
@@ -351,7 +350,7 @@ final class DefaultInlayRuntime implements InlayRuntime {
 
     @Override
     public <T> T client(Class<T> type) {
-        return type == InstanceSigns.class ? type.cast(topology.signs()) : blocks.client(type);
+        return topology.findClient(type).orElseGet(() -> blocks.client(type));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.inlay.peer.internal.RuleDirectory;
 import dev.inlay.placement.Placement;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.time.TimeSource;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -113,6 +114,11 @@ sealed interface Topology permits StandaloneTopology, FormerMemberTopology, Clus
 
     default InstanceSigns signs() {
         return new InstanceSigns(false, () -> {});
+    }
+
+    /** A client of the runtime that belongs to no building block. */
+    default <T> Optional<T> findClient(Class<T> type) {
+        return Optional.of(signs()).filter(type::isInstance).map(type::cast);
     }
 
     /** As {@link InlayRuntime#secondInstanceWarning}. */

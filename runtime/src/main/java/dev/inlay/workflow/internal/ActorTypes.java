@@ -4,6 +4,7 @@ import dev.inlay.actor.ActorKey;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.actor.InternalActorTypes;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
+import dev.inlay.workflow.internal.core.AppIds;
 import dev.inlay.workflow.internal.core.Run;
 
 /** The names of Dapr's actors for workflows. An empty app id stands for this application. */
@@ -39,7 +40,7 @@ record ActorTypes(AppIdentity self) {
     }
 
     boolean isOwn(String appId) {
-        return appId.isEmpty() || appId.equals(self.appId());
+        return AppIds.isOwn(appId, self.appId());
     }
 
     boolean isOwn(ActorKey actor) {

@@ -171,15 +171,10 @@ final class StepLifecycle {
         List<SideEffect> before = new ArrayList<>(step.detachedStarts());
         List<SideEffect> after = new ArrayList<>();
         if (run != null) {
-            context.settings
-                    .needed(SideEffectPlanner.of(context.instance, run, commit))
-                    .forEach(each -> (order.precedesCommit(
-                                            each,
-                                            commit,
-                                            context.settings.rules().appId())
-                                    ? before
-                                    : after)
-                            .add(each));
+            String appId = context.settings.rules().appId();
+            for (SideEffect each : context.settings.needed(SideEffectPlanner.of(context.instance, run, commit))) {
+                (order.precedesCommit(each, commit, appId) ? before : after).add(each);
+            }
         }
         if (phase instanceof Decided && !before.isEmpty()) {
             context.emit(new Command.Dispatch(step, before));

@@ -63,7 +63,7 @@ public record SideEffect(Kind kind, Run run, HistoryEvent event) {
 
     /** Whether it goes to an application other than this one. */
     public boolean leaves(String ownAppId) {
-        return !appId().isEmpty() && !appId().equals(ownAppId);
+        return !AppIds.isOwn(appId(), ownAppId);
     }
 
     /** For {@link Kind#START_CHILD}. */

@@ -5,6 +5,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.internal.CodecVariants;
 import dev.inlay.codec.internal.CodecVariants.Variant;
 import dev.inlay.codec.internal.ValueComparison;
+import dev.inlay.workflow.internal.core.AppIds;
 import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +53,7 @@ public final class Values implements JsonCodec {
     }
 
     boolean isOwn(String receiver) {
-        return receiver.isEmpty() || receiver.equals(appId);
+        return AppIds.isOwn(receiver, appId);
     }
 
     /** Writes for an application. The language and the types of another one are unknown, so it gets no additions and no check. */

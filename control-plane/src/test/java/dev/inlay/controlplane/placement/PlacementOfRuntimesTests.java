@@ -12,17 +12,15 @@ import dev.inlay.peer.ServiceConnector;
 import dev.inlay.placement.GrpcPlacementTransport;
 import dev.inlay.placement.Placement;
 import dev.inlay.placement.PlacementClient;
-import dev.inlay.process.log.LogOutput;
 import dev.inlay.protocol.placement.v1.Host;
 import dev.inlay.protocol.placement.v1.HostOperation;
 import dev.inlay.protocol.placement.v1.PlacementGrpc;
 import dev.inlay.protocol.placement.v1.PlacementOrder;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import dev.inlay.time.TimeSource;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,24 +199,22 @@ class PlacementOfRuntimesTests {
 
     @Test
     void theServiceAndTheRuntimeReportATypeThatADaprdOfAnotherApplicationHostsToo() {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        LogOutput.ofProcess().redirectTo(log);
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .build();
         try {
-            awaitSpread(List.of(join(FIRST)), FIRST);
-            joinAsDaprd(channel, "wholesale");
+            ConsoleOutput.watch(log -> {
+                awaitSpread(List.of(join(FIRST)), FIRST);
+                joinAsDaprd(channel, "wholesale");
 
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                            log.toString(StandardCharsets.UTF_8).lines())
-                    .filteredOn(line ->
-                            line.contains("the actor type 'Cart' is hosted by several applications: shop, wholesale"))
-                    .hasSize(2)
-                    .allMatch(line -> line.contains("level=error")));
+                await().atMost(LIMIT).untilAsserted(() -> assertThat(log.get().lines())
+                        .filteredOn(line -> line.contains(
+                                "the actor type 'Cart' is hosted by several applications: shop, wholesale"))
+                        .hasSize(2)
+                        .allMatch(line -> line.contains("level=error")));
+            });
         } finally {
             channel.shutdownNow();
-            LogOutput.ofProcess().redirectTo(System.out);
         }
     }
 

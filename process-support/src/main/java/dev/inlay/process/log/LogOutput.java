@@ -24,12 +24,12 @@ public final class LogOutput {
     private static final int MAX_MESSAGE_LENGTH = 16 * 1024;
 
     private static final LogOutput PROCESS =
-            new LogOutput(System.out, () -> TimeSource.system().now());
+            new LogOutput(() -> System.out, () -> TimeSource.system().now());
 
     private final Supplier<Instant> clock;
     private final ZoneId zone = ZoneId.systemDefault();
     private volatile Style style = new Style(LogSettings.initial());
-    private OutputStream target;
+    private Supplier<OutputStream> target;
 
     /** The settings with the format and the fields that they imply. */
     private record Style(LogSettings settings, LogFormat format, SortedMap<String, Object> fields) {
@@ -45,17 +45,17 @@ public final class LogOutput {
         }
     }
 
-    private LogOutput(OutputStream target, Supplier<Instant> clock) {
+    private LogOutput(Supplier<OutputStream> target, Supplier<Instant> clock) {
         this.target = target;
         this.clock = clock;
     }
 
     /** A log that writes to a stream. */
     public static LogOutput to(OutputStream target, TimeSource time) {
-        return new LogOutput(target, time::now);
+        return new LogOutput(() -> target, time::now);
     }
 
-    /** The log of this process. It writes to the standard output by default. */
+    /** The log of this process. By default, it writes each line to the current {@code System.out}. */
     public static LogOutput ofProcess() {
         return PROCESS;
     }
@@ -67,7 +67,7 @@ public final class LogOutput {
 
     /** Writes to another stream. */
     public synchronized void redirectTo(OutputStream stream) {
-        target = stream;
+        target = () -> stream;
     }
 
     boolean isEnabled(Severity severity) {
@@ -105,8 +105,9 @@ public final class LogOutput {
 
     private synchronized void write(byte[] line) {
         try {
-            target.write(line);
-            target.flush();
+            OutputStream stream = target.get();
+            stream.write(line);
+            stream.flush();
         } catch (IOException e) {
             // The reader of the log has closed it, so the error cannot be reported.
         }

@@ -15,6 +15,7 @@ import dev.inlay.testkit.binding.InputBindingKit;
 import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import dev.inlay.testkit.kafka.KafkaServer;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,7 @@ class KafkaBindingTests {
                 .create(InputBinding.class);
         await(binding.init());
 
-        String log = ProcessLog.during(
+        String log = ConsoleOutput.during(
                 () -> binding.read(Mono.never(), event -> Mono.empty()).subscribe(done -> {}, closed -> {}));
         await(binding.close());
 

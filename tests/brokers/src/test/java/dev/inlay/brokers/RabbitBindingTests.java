@@ -19,6 +19,7 @@ import dev.inlay.testkit.binding.OutputBindingKit;
 import dev.inlay.testkit.binding.Restart;
 import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.component.TestManifest;
+import dev.inlay.testkit.internal.ConsoleOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +121,7 @@ class RabbitBindingTests {
     }
 
     private String logOfOpening(Map<String, String> metadata) {
-        return ProcessLog.during(() -> open(metadata));
+        return ConsoleOutput.during(() -> open(metadata));
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The driver with db-scheduler, in the mode and with the limits that its manual gives for a high throughput. It keeps no history. */
 @EnableAutoConfiguration
@@ -54,7 +55,11 @@ class DbSchedulerApplication {
         JobLoad load = new JobLoad();
         OneTimeTask<Long> task =
                 Tasks.oneTime("work", Long.class).execute((instance, context) -> load.ran(instance.getData()));
-        SchedulerBuilder builder = Scheduler.create(new TransactionAwareDataSourceProxy(pool), task)
+        TransactionTemplate transactions = application.getBean(TransactionTemplate.class);
+        OneTimeTask<Long> booking = Tasks.oneTime("book", Long.class)
+                .execute((instance, context) ->
+                        transactions.executeWithoutResult(status -> load.book(instance.getData())));
+        SchedulerBuilder builder = Scheduler.create(new TransactionAwareDataSourceProxy(pool), task, booking)
                 .threads(JobBenchmark.WORKERS)
                 .pollUsingLockAndFetch(1.0, 4.0)
                 .pollingInterval(POLL_INTERVAL);
@@ -70,6 +75,7 @@ class DbSchedulerApplication {
         load.serve(
                 arguments,
                 application,
-                id -> scheduler.scheduleIfNotExists(task.instance(Long.toString(id), id), Instant.now()));
+                id -> scheduler.scheduleIfNotExists(task.instance(Long.toString(id), id), Instant.now()),
+                id -> scheduler.scheduleIfNotExists(booking.instance(Long.toString(id), id), Instant.now()));
     }
 }

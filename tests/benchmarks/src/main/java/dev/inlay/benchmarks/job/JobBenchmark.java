@@ -51,19 +51,23 @@ public final class JobBenchmark {
         return "background task in a transaction, " + conditions(server);
     }
 
+    static String transactional(String server) {
+        return "@Transactional background task, " + conditions(server);
+    }
+
     private static String conditions(String server) {
         return server + " with fsync at 1 ms, db-scheduler as raw";
     }
 
     public static void onPostgres(Rig rig, Consumer<Row> rows) throws IOException {
-        if (rig.settings().includes(alone(POSTGRESQL), inTransaction(POSTGRESQL))) {
+        if (rig.settings().includes(alone(POSTGRESQL), inTransaction(POSTGRESQL), transactional(POSTGRESQL))) {
             run(rig, rows, POSTGRESQL, rig.own(Postgres.withFsync()), List.of());
         }
     }
 
     public static void onMySql(Rig rig, Consumer<Row> rows, Vendor vendor) throws IOException {
         String name = MySql.label(vendor);
-        if (rig.settings().includes(alone(name), inTransaction(name))) {
+        if (rig.settings().includes(alone(name), inTransaction(name), transactional(name))) {
             run(rig, rows, name, rig.own(new MySql(rig, vendor)), DbSchedulerApplication.MYSQL_TUNING);
         }
     }
@@ -79,7 +83,7 @@ public final class JobBenchmark {
         if (rig.settings().includes(alone(name) + ", " + NAMED, inTransaction(name) + ", " + NAMED)) {
             comparison.add(Contender.EMBEDDED, NAMED, start(name, server, NamedJobApplication.class, inlay));
         }
-        comparison.measure(alone(name), inTransaction(name));
+        comparison.measure(alone(name), inTransaction(name), transactional(name));
     }
 
     private static Comparison.Start start(String name, DatabaseServer server, Class<?> main, List<String> own) {

@@ -8,6 +8,7 @@ import dev.inlay.block.internal.DeliveryOutcomes;
 import dev.inlay.component.ComponentContext;
 import dev.inlay.component.ComponentHandle;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.event.EventHeaders;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.resiliency.ResiliencyPolicies.ComponentKind;
@@ -71,10 +72,12 @@ record BindingReader(String name, BlockContext context, BindingReceivers receive
         return receivers
                 .find(component, false)
                 .map(receiver -> event -> deliver(receiver, event, "")
-                        .onErrorResume(error -> !isStopping.getAsBoolean(), error -> deadLetters
-                                .add(event, error)
-                                .doOnSuccess(none -> countDeadLetter())
-                                .then(Mono.<byte[]>empty())));
+                        .onErrorResume(
+                                error -> !isStopping.getAsBoolean() && !(error instanceof HandBackException),
+                                error -> deadLetters
+                                        .add(event, error)
+                                        .doOnSuccess(none -> countDeadLetter())
+                                        .then(Mono.<byte[]>empty())));
     }
 
     private void countDeadLetter() {

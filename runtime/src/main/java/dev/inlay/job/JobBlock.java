@@ -93,12 +93,12 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
 
         @Override
         public Mono<Void> stopInbound() {
-            return Mono.when(scheduler.stopJobs(), registry.stop())
-                    .then(registry.report()
-                            .timeout(
-                                    REPORT_TIMEOUT,
-                                    Mono.empty(),
-                                    time.uncontrolled().scheduler()));
+            return Mono.when(scheduler.stopJobs(), registry.stop()).then(report());
+        }
+
+        private Mono<Void> report() {
+            return registry.report()
+                    .timeout(REPORT_TIMEOUT, Mono.empty(), time.uncontrolled().scheduler());
         }
 
         @Override
@@ -113,12 +113,13 @@ public final class JobBlock implements BuildingBlock<NoSettings> {
 
         @Override
         public Mono<Void> drainInbound() {
-            return stopInbound();
+            return stopInbound().doFirst(registry::beginShutdown);
         }
 
+        /** The runs that the shutdown has stopped must not look lost. */
         @Override
         public Mono<Void> endInbound() {
-            return Mono.empty();
+            return report();
         }
     }
 }

@@ -28,7 +28,12 @@ public interface JobContext {
     /** {@return the due time, which is the same in each attempt} */
     Instant dueTime();
 
-    /** {@return whether {@link JobClient#cancel} was called, for a loop that an interrupt does not end} */
+    /**
+     * For a loop that an interrupt does not end.
+     *
+     * @return whether the run is to stop: because of {@link JobClient#cancel}, its timeout, a shutdown, or because another instance has
+     *     taken it over. Returning early then does not count as a success
+     */
     boolean isCancelled();
 
     /**

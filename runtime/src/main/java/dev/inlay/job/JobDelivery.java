@@ -6,9 +6,11 @@ import dev.inlay.app.internal.RouteHeader;
 import dev.inlay.app.internal.Unreachable;
 import dev.inlay.block.BlockContext;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.schedule.JobNotFoundException;
 import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.internal.schedule.UndeliveredException;
+import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.run.ActiveRun;
 import dev.inlay.job.internal.run.DataTypes;
 import dev.inlay.job.internal.run.JobRegistry;
@@ -66,9 +68,12 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
         }
         return Mono.deferContextual(scheduler -> {
             TriggerAttempt attempt = scheduler.getOrDefault(TriggerAttempt.class, null);
+            TriggerClaim claim =
+                    scheduler.<TriggerClaim>getOrEmpty(TriggerClaim.class).orElse(TriggerClaim.PERMANENT);
             return method == null
-                    ? handlers.track(job, attempt, JobMethodStatus.OTHER, run -> callOther(job, function, run))
-                    : handlers.track(job, attempt, method.definition().name(), run -> callMethod(job, method, run));
+                    ? handlers.track(job, attempt, claim, JobMethodStatus.OTHER, run -> callOther(job, function, run))
+                    : handlers.track(
+                            job, attempt, claim, method.definition().name(), run -> callMethod(job, method, run));
         });
     }
 
@@ -83,8 +88,12 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
 
     /** @param function null for the application's route */
     private Mono<Void> callOther(DueJob job, @Nullable JobHandler function, ActiveRun run) {
-        Mono<Void> observed =
-                observe(run, trace -> function == null ? deliver(job, trace) : inProcess(job, function.trigger(job)));
+        Mono<Void> observed = observe(
+                run,
+                trace -> function == null
+                        ? deliver(job, trace)
+                        : inProcess(job, Mono.defer(() -> function.trigger(job)))
+                                .onErrorMap(failure -> handlers.isShuttingDown(), RunAbortedException::shutdown));
         return run.execute(TriggerLog.warnIfStuck(job.key(), observed, context.time())
                         .or(run.stopped().flatMap(Mono::error)))
                 .onErrorResume(JobDelivery::isNotFound, error -> notFound(run.name()));
@@ -102,11 +111,11 @@ record JobDelivery(BlockContext context, JobRegistry handlers) implements JobHan
     }
 
     private void logFailure(ActiveRun run, Throwable error) {
-        if (run.isCancelled()) {
+        if (run.isCancelledByUser()) {
             LOG.info("The job '{}' was cancelled", run.name());
-        } else if (handlers.isClosed()) {
+        } else if (error instanceof RunAbortedException) {
             LOG.warn(
-                    "The job '{}' has not ended within the grace period of the shutdown: {}",
+                    "The job '{}' was cut off, and is repeated without using up an attempt: {}",
                     run.name(),
                     ErrorMessages.of(error));
         } else if (error instanceof RejectedJobException) {

@@ -3,6 +3,7 @@ package dev.inlay.pubsub;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.time.internal.ApplicationCode;
 import java.util.ArrayList;
@@ -85,18 +86,24 @@ final class EventHandlers {
                     open(readable, statuses).forEach(event -> logDropped(event, ErrorMessages.of(error)));
                     return Mono.just(DeliveryStatus.dropped(ErrorMessages.of(error)));
                 })
-                .doOnError(error -> LOG.error(
-                        "{} has failed for the {}",
-                        path,
-                        open(readable, statuses).map(EventHandlers::name).collect(Collectors.joining(", ")),
-                        error))
+                .doOnError(
+                        error -> !(error instanceof HandBackException),
+                        error -> LOG.error(
+                                "{} has failed for the {}",
+                                path,
+                                open(readable, statuses)
+                                        .map(EventHandlers::name)
+                                        .collect(Collectors.joining(", ")),
+                                error))
                 .doOnError(EventHandlers::isNullCheck, error -> rejectWithoutData(readable, statuses))
                 .map(status -> {
                     events.keySet().forEach(id -> statuses.putIfAbsent(id, status));
                     return statuses;
                 })
                 // The rejected events of a batch must not be retried with the others.
-                .onErrorResume(error -> statuses.isEmpty() ? Mono.error(error) : Mono.just(statuses));
+                .onErrorResume(error -> statuses.isEmpty() || error instanceof HandBackException
+                        ? Mono.error(error)
+                        : Mono.just(statuses));
     }
 
     /** What Java, Kotlin and Spring's assertions throw for null. */

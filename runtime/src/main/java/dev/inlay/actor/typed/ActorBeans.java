@@ -14,6 +14,7 @@ import dev.inlay.error.ErrorMessages;
 import dev.inlay.error.InlayException;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ReminderMethods;
+import dev.inlay.internal.call.RunAbortedException;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.concurrent.Ending;
 import dev.inlay.internal.schedule.UndeliveredException;
@@ -181,7 +182,7 @@ public final class ActorBeans implements ActorHost {
     }
 
     private static void log(ActorKey actor, ActorMethod method, Throwable reason) {
-        if (reason instanceof InterruptedException) {
+        if (reason instanceof InterruptedException || reason instanceof RunAbortedException) {
             LOG.debug("The method {} of the actor {} was cancelled", method.name(), actor);
         } else if (reason instanceof InlayException) {
             LOG.warn("The method {} of the actor {} failed: {}", method.name(), actor, reason.getMessage());
@@ -215,7 +216,10 @@ public final class ActorBeans implements ActorHost {
                     .map(result -> isLeftOver(actor, trigger) ? TriggerResult.CANCEL : result)
                     .doOnError(MethodFailure.class, failure -> log(actor, method, failure.reason()));
         });
-        return inChain(delivered, trigger.headers(), reason -> reason);
+        return inChain(
+                delivered,
+                trigger.headers(),
+                reason -> reason instanceof RunAbortedException ? new UndeliveredException(reason) : reason);
     }
 
     /** No object is created for it, so an actor that cannot be activated does not hold up what it has committed. */

@@ -10,8 +10,8 @@ import dev.inlay.actor.Schedule;
 import dev.inlay.actor.Timer;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.component.SimilarNames;
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.kotlin.KotlinMethods;
-import dev.inlay.time.Durations;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -23,7 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A class with the annotation {@link Actor}, checked and prepared for calls. Immutable. */
@@ -32,6 +32,7 @@ public final class ActorClass {
 
     private final Class<?> type;
     private final Actor settings;
+    private final AnnotationReader reader;
     private final ActorConstructor constructor;
     private final Map<String, ActorMethod> methods = new HashMap<>();
     private final Triggered reminders;
@@ -49,6 +50,20 @@ public final class ActorClass {
 
     /** @throws InvalidActorException if the class cannot be used; the message says why */
     public ActorClass(Class<?> type) {
+        this(type, AnnotationReader.PLAIN);
+    }
+
+    /**
+     * The same for annotations with placeholders.
+     *
+     * @param texts replaces the placeholders in times
+     */
+    public static ActorClass of(Class<?> type, UnaryOperator<String> texts) {
+        return new ActorClass(type, texts::apply);
+    }
+
+    private ActorClass(Class<?> type, AnnotationReader reader) {
+        this.reader = reader;
         this.type = type;
         Actor annotation = type.getAnnotation(Actor.class);
         if (annotation == null) {
@@ -64,9 +79,9 @@ public final class ActorClass {
                 declared,
                 Reminder.class,
                 Reminder::name,
-                r -> new Schedule(r.dueTime(), r.period(), r.ttl()));
+                r -> schedule(r.dueTime(), r.period(), r.ttl()));
         this.timers = triggered(
-                Kind.TIMER, declared, Timer.class, Timer::name, t -> new Schedule(t.dueTime(), t.period(), t.ttl()));
+                Kind.TIMER, declared, Timer.class, Timer::name, t -> schedule(t.dueTime(), t.period(), t.ttl()));
         this.onActivate = callback(declared, OnActivate.class);
         this.onDeactivate = callback(declared, OnDeactivate.class);
     }
@@ -145,17 +160,24 @@ public final class ActorClass {
             Wakeups.check(trigger, times);
         } catch (IllegalArgumentException e) {
             throw new InvalidActorException(
-                    type, "the times of its method " + method.getName() + ": " + e.getMessage() + hintForDays(times));
+                    type, "the times of its method " + method.getName() + ": " + e.getMessage());
         }
     }
 
-    /** Spring's durations have the unit {@code d}, but Go's do not. */
-    private static String hintForDays(Schedule times) {
-        return Stream.of(times.dueTime(), times.period(), times.ttl())
-                .filter(text -> text.matches("\\d+d"))
-                .findFirst()
-                .map(text -> " (cure: P" + text.replace('d', 'D') + " instead of " + text + ")")
-                .orElse("");
+    private Schedule schedule(String dueTime, String period, String ttl) {
+        try {
+            return new Schedule(time("dueTime", dueTime), time("period", period), time("ttl", ttl));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidActorException(type, "the times of a reminder or a timer: " + e.getMessage());
+        }
+    }
+
+    /** The text is stored, in Dapr's formats, which lack the unit {@code d}. */
+    private String time(String attribute, String text) {
+        String resolved = reader.resolve(text);
+        return resolved.matches("\\d+d")
+                ? AnnotationReader.parse(attribute, resolved).toHours() + "h"
+                : resolved;
     }
 
     private @Nullable ActorMethod callback(List<Method> declared, Class<? extends Annotation> annotation) {
@@ -220,7 +242,8 @@ public final class ActorClass {
 
     private Duration duration(String field, String text, Duration other) {
         try {
-            return text.isEmpty() ? other : Durations.parse(text);
+            String resolved = reader.resolve(text);
+            return resolved.isEmpty() ? other : AnnotationReader.parse("it", resolved);
         } catch (IllegalArgumentException e) {
             throw new InvalidActorException(type, "its " + field + " is wrong: " + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package dev.inlay.actor.typed;
 
 import dev.inlay.actor.ReadOnly;
+import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -9,10 +10,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
 
 /**
  * A method of an actor class, prepared for calls.
@@ -26,43 +24,16 @@ import org.reactivestreams.Publisher;
  */
 record ActorMethod(
         String name,
+        String qualifiedName,
         Method declared,
         MethodHandle handle,
         List<Type> parameters,
         Type result,
-        Style style,
+        ReturnStyle style,
         boolean isReadOnly,
         boolean isPrivate) {
 
     private static final MethodType GENERIC = MethodType.methodType(Object.class, Object.class, Object[].class);
-
-    /** How a method returns its result. */
-    enum Style {
-        VALUE,
-        /** As a {@link CompletionStage}. */
-        STAGE,
-        /** As a {@link Future} that is no stage. */
-        FUTURE,
-        PUBLISHER,
-        /** As Kotlin's {@code Flow}. */
-        FLOW,
-        /** It is a suspending function of Kotlin. */
-        SUSPENDING;
-
-        static Style of(Method method) {
-            Class<?> type = method.getReturnType();
-            if (KotlinMethods.isSuspending(method)) {
-                return SUSPENDING;
-            } else if (KotlinMethods.isFlow(type)) {
-                return FLOW;
-            } else if (Publisher.class.isAssignableFrom(type)) {
-                return PUBLISHER;
-            } else if (CompletionStage.class.isAssignableFrom(type)) {
-                return STAGE;
-            }
-            return Future.class.isAssignableFrom(type) ? FUTURE : VALUE;
-        }
-    }
 
     static ActorMethod of(Method method) {
         String problem = KotlinMethods.problem(method);
@@ -75,12 +46,13 @@ record ActorMethod(
             MethodHandle handle = MethodHandles.lookup().unreflect(method);
             return new ActorMethod(
                     method.getName(),
+                    method.getDeclaringClass().getSimpleName() + "." + method.getName(),
                     method,
                     handle.asSpreader(Object[].class, method.getParameterCount())
                             .asType(GENERIC),
                     KotlinMethods.parameters(method),
                     Results.declaredType(method),
-                    Style.of(method),
+                    ReturnStyle.of(method),
                     method.isAnnotationPresent(ReadOnly.class),
                     Modifier.isPrivate(method.getModifiers()));
         } catch (IllegalAccessException | RuntimeException e) {
@@ -92,7 +64,7 @@ record ActorMethod(
 
     /** Whether it must not block. */
     boolean isReactive() {
-        return style == Style.PUBLISHER || style == Style.FLOW || style == Style.SUSPENDING;
+        return style.isReactive();
     }
 
     /** Calls the method on this thread. Returns its result in its {@link #style}. */

@@ -23,11 +23,6 @@ final class Usage {
         running++;
     }
 
-    /** A method that is running leaves work behind, which ends with an {@link #exit} of its own. */
-    synchronized void extend() {
-        running++;
-    }
-
     /** A method ends. */
     void exit() {
         Sinks.Empty<Void> waiting;

@@ -1,6 +1,7 @@
 package dev.inlay.block.internal;
 
 import dev.inlay.grpc.ReactiveCalls;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.internal.delivery.Slot;
 import dev.inlay.resiliency.Outcomes;
 import dev.inlay.resiliency.StatusCode;
@@ -46,5 +47,10 @@ public final class DeliveryOutcomes<T> implements Outcomes<T> {
         }
         Integer code = ReactiveCalls.statusCode(error);
         return code == null ? null : StatusCode.grpc(code);
+    }
+
+    @Override
+    public boolean isRetryable(Throwable error) {
+        return !(error instanceof HandBackException);
     }
 }

@@ -2,7 +2,9 @@ package dev.inlay.internal.call;
 
 import dev.inlay.time.BlockingCalls;
 import java.time.Duration;
-import java.util.concurrent.CancellationException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -18,7 +20,7 @@ public final class AdmittedCall {
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final WorkAdmission admission;
-    final WorkAdmission.MethodCalls methodCalls;
+    final MethodCalls methodCalls;
     final int priority;
 
     // Guarded by the admission.
@@ -26,19 +28,22 @@ public final class AdmittedCall {
     WorkAdmission.@Nullable Request request;
     int awaitedWorkflows;
     int awaitedActors;
+
+    /** How many connections its {@link #connection} stands for. */
+    int weight = 1;
+
     volatile @Nullable ConnectionShare connection;
 
     /** The one that the connection is for; null if that is for the whole call. */
     volatile @Nullable Object transaction;
 
     // Guarded by this.
-    private @Nullable Object outermost;
-    private boolean isStopped;
+    private final Map<Object, ConnectionShare> open = new HashMap<>();
     private boolean isPaused;
     private long pausedAt;
     private long pausedNanos;
 
-    AdmittedCall(WorkAdmission admission, WorkAdmission.MethodCalls methodCalls, int priority) {
+    AdmittedCall(WorkAdmission admission, MethodCalls methodCalls, int priority) {
         this.admission = admission;
         this.methodCalls = methodCalls;
         this.priority = priority;
@@ -86,7 +91,10 @@ public final class AdmittedCall {
 
     /** Blocks until a transaction may begin. A call that has a connection never waits for another, which could be a deadlock. */
     public void beforeTransaction(ConnectionShare share, Object begun) {
-        noteBegin(begun);
+        int depth = noteBegin(share, begun);
+        if (depth > methodCalls.connectionsPerCall && methodCalls.limits.isFirm()) {
+            admission.needsConnections(this, depth);
+        }
         if (connection != null || !share.appliesTo(methodCalls.limits) || Schedulers.isInNonBlockingThread()) {
             return;
         }
@@ -111,26 +119,10 @@ public final class AdmittedCall {
         }
     }
 
-    private synchronized void noteBegin(Object begun) {
-        if (outermost == null && !isStopped) {
-            outermost = begun;
-        }
-    }
-
-    /** The call has timed out or was cancelled. */
-    public synchronized void stop() {
-        isStopped = true;
-    }
-
-    /**
-     * A statement ignores an interrupt, and a method may catch one. Their transaction must not commit, because the attempt counts as failed.
-     * One that begins after the stop may commit, so that the method can record its failure.
-     */
-    public synchronized void beforeCommit(Object ending) {
-        if (isStopped && ending.equals(outermost)) {
-            throw new CancellationException(
-                    "the transaction is rolled back, because its job has timed out or was cancelled");
-        }
+    /** Returns how many transactions the call now has in that pool. */
+    private synchronized int noteBegin(ConnectionShare share, Object begun) {
+        open.put(begun, share);
+        return Collections.frequency(open.values(), share);
     }
 
     public boolean hasConnection() {
@@ -139,7 +131,7 @@ public final class AdmittedCall {
 
     public void afterTransaction(Object ended) {
         synchronized (this) {
-            outermost = ended.equals(outermost) ? null : outermost;
+            open.remove(ended);
         }
         if (ended.equals(transaction)) {
             admission.release(this, false);

@@ -2,15 +2,11 @@ package dev.inlay.internal.call;
 
 import dev.inlay.time.internal.CallerContext;
 import dev.inlay.time.internal.InterruptibleCall;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -19,16 +15,14 @@ import reactor.util.context.Context;
 /** What every kind of background work goes through to call one method: admission, context, advice and the crash guard. Thread-safe. */
 public final class BackgroundMethod {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundMethod.class);
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final int SHOWN_FRAMES = 20;
     private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final WorkAdmission admission;
-    private final WorkAdmission.MethodCalls methodCalls;
+    private final MethodCalls methodCalls;
     private final MethodAdvice advice;
     private final StoredContext context;
     private final CrashGuard crashes;
+    private final RunSupervisor supervisor;
 
     /** When the allowance of counted repetitions is full again. Guarded by this. */
     private long refilledNanos;
@@ -38,9 +32,11 @@ public final class BackgroundMethod {
             MethodAdvice advice,
             WorkAdmission admission,
             StoredContext context,
-            CrashGuard crashes) {
+            CrashGuard crashes,
+            RunSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.admission = admission;
-        this.methodCalls = new WorkAdmission.MethodCalls(limits);
+        this.methodCalls = admission.add(limits);
         this.advice = advice;
         this.context = context;
         this.crashes = crashes;
@@ -57,7 +53,27 @@ public final class BackgroundMethod {
             places = Math.min(places, workers.limit);
         }
         ConnectionShare share = methodCalls.connections;
-        return share == null ? places : Math.min(places, Math.max(share.limit, share.poolSize));
+        return share == null
+                ? places
+                : Math.min(places, methodCalls.limits.isFirm() ? share.limit : Math.max(share.limit, share.poolSize));
+    }
+
+    /** See {@link MethodInvoker#currentCapacity}. */
+    public int currentCapacity() {
+        return Math.min(capacity(), methodCalls.currentLimit());
+    }
+
+    /** See {@link MethodInvoker#onCapacityChange}. */
+    public void onCapacityChange(Runnable listener) {
+        methodCalls.onLimitChange = listener;
+    }
+
+    public String name() {
+        return methodCalls.limits.name();
+    }
+
+    public RunSupervisor supervisor() {
+        return supervisor;
     }
 
     public MethodAdvice advice() {
@@ -120,19 +136,6 @@ public final class BackgroundMethod {
     /** All steps, for a source that cannot distinguish a first delivery from a later one. */
     public <T> Mono<T> deliver(Supplier<String> id, Map<String, String> stored, Mono<T> call) {
         return admit(0, begin(id, inContext(stored, call)));
-    }
-
-    /** Logs an error unless it is cancelled in time. No further attempt begins beside a method that is still running. */
-    public Mono<Void> reportIgnoredStop(Thread interrupted) {
-        return Mono.delay(STOP_TIMEOUT, admission.time().uncontrolled().scheduler())
-                .doOnNext(late -> LOG.error(
-                        "{} was interrupted {} s ago by its timeout or a cancellation, but has not returned. Its job waits until it does (cure: give the call that blocks a timeout of its own). It is at {}",
-                        methodCalls.limits.name(),
-                        STOP_TIMEOUT.toSeconds(),
-                        Stream.of(interrupted.getStackTrace())
-                                .limit(SHOWN_FRAMES)
-                                .toList()))
-                .then();
     }
 
     /** Runs code that calls the method and may block: on the method's executor, or else on the threads. A cancellation interrupts it. */

@@ -7,7 +7,7 @@ public final class ConnectionShare {
     final int poolSize;
     int held;
 
-    /** How many of the holders wait for a workflow or an actor. */
+    /** How many of those belong to calls that wait for a workflow or an actor. */
     int awaiting;
 
     long releases;
@@ -27,8 +27,8 @@ public final class ConnectionShare {
     }
 
     /** The last connection is for a method that has none, so that long transactions of one method do not hold up the others. */
-    boolean hasRoom(MethodLimits method, int heldByMethod) {
-        return held < (heldByMethod == 0 ? limit : limit - 1)
+    boolean hasRoom(MethodLimits method, int heldByMethod, int needed) {
+        return held < (heldByMethod == 0 ? limit : limit - needed)
                 || (awaiting == held && heldByMethod == 0)
                 || (isStalled && !method.isFirm() && held < poolSize);
     }

@@ -3,53 +3,40 @@ package dev.inlay.internal.call;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.time.TimeSource;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Keeps work that ends its process from ending every process. It counts in the store how often work has begun without ending. Only
+ * Keeps work that ends its process from ending every process. It decides which calls the {@link CrashCounter} counts: only
  * repetitions pay for that, and other work only after {@link EarlyCrashes}. Thread-safe.
  */
 public final class CrashGuard {
 
-    /** Longer than the longest quarantine. */
-    public static final Duration MEMORY = Duration.ofHours(2);
-
     /** The last part of the keys of the records. */
     public static final String KIND = "crashes";
-
-    private static final String CRASHES = "crashes";
-    private static final String NOT_BEFORE = "notBefore";
 
     /** From this count, suspects run one at a time, so that only the count of the culprit grows. */
     private static final int SUSPECT = 2;
 
-    /** The first crash is never counted. */
-    private static final int CULPRIT = Quarantine.FIRST_LOSS - 1;
-
     /** Suspects may take long, or wait for each other. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-    private final CrashRecords records;
+    private final CrashCounter counter;
     private final TimeSource time;
     private final boolean isEnabled;
     private final EarlyCrashes early;
     private final Limiter suspects;
-    private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Set<String> quarantined = ConcurrentHashMap.newKeySet();
 
     /** @param isEnabled false if the store does not outlast the process */
     public CrashGuard(HintStore store, TimeSource time, boolean isEnabled) {
-        this.records = new CrashRecords(store, time);
+        this.counter = new CrashCounter(store, time);
         this.time = time;
         this.isEnabled = isEnabled;
-        this.early = new EarlyCrashes(records, time);
+        this.early = new EarlyCrashes(new CrashRecords(store, time), time);
         this.suspects = new Limiter("work that ran during crashes", 1, QueueLimit.STANDARD, time.detachedScheduler());
     }
 
@@ -68,8 +55,7 @@ public final class CrashGuard {
     }
 
     private static String key(String method, String id) {
-        return UUID.nameUUIDFromBytes((method + "/" + id).getBytes(StandardCharsets.UTF_8))
-                .toString();
+        return CrashCounter.key(method + "/" + id);
     }
 
     <T> Mono<T> run(String method, String id, Mono<T> call) {
@@ -77,35 +63,17 @@ public final class CrashGuard {
             return call;
         }
         String key = key(method, id);
-        return records.read(key)
-                // A duplicate that runs here has not crashed.
-                .filter(known -> !running.contains(key))
-                .map(known -> decide(method, key, known, call))
+        return counter.check(key, method)
+                .doOnError(CrashLoopException.class, refused -> quarantined.add(key))
+                .map(crashes -> counted(key, crashes, call))
                 .defaultIfEmpty(call)
                 .flatMap(decided -> decided);
     }
 
-    private <T> Mono<T> decide(String method, String key, Map<String, Long> known, Mono<T> call) {
-        long crashes = known.getOrDefault(CRASHES, 0L);
-        long now = time.now().getEpochSecond();
-        // The quarantine begins with the first refusal, because a restart may take longer than it.
-        if (crashes >= CULPRIT
-                && now
-                        < known.computeIfAbsent(
-                                NOT_BEFORE,
-                                absent -> now
-                                        + Quarantine.after((int) crashes + 1).toSeconds())) {
-            quarantined.add(key);
-            return records.write(key, known)
-                    .then(Mono.error(new CrashLoopException("at least " + (crashes + 1)
-                            + " processes have ended while " + method + " did this work, so it is set aside"
-                            + " (cure: look in their log for a crash, as for lack of memory)")));
-        }
+    private <T> Mono<T> counted(String key, long crashes, Mono<T> call) {
         quarantined.remove(key);
         Mono<T> counted = Mono.usingWhen(
-                Mono.fromSupplier(() -> running.add(key)),
-                isFirst -> records.write(key, Map.of(CRASHES, crashes + 1)).then(call),
-                isFirst -> records.write(key, Map.of()).doOnTerminate(() -> running.remove(key)));
+                Mono.just(key), same -> counter.begin(key, crashes).then(call), counter::end);
         return crashes < SUSPECT
                 ? counted
                 : Mono.using(
@@ -118,6 +86,6 @@ public final class CrashGuard {
 
     /** Records that this process ends in order. */
     public Mono<Void> close() {
-        return early.close();
+        return Mono.when(early.close(), counter.close());
     }
 }

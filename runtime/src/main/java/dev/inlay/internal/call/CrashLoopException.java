@@ -5,7 +5,19 @@ public final class CrashLoopException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public CrashLoopException(String message) {
-        super(message, null, false, false);
+    private final int crashes;
+
+    CrashLoopException(int crashes, String method) {
+        super(
+                "at least " + crashes + " processes have ended while " + method + " did this work, so it is set aside"
+                        + " (cure: look in their log for a crash, as for lack of memory)",
+                null,
+                false,
+                false);
+        this.crashes = crashes;
+    }
+
+    public int crashes() {
+        return crashes;
     }
 }

@@ -2,9 +2,9 @@ package dev.inlay.internal.call;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Mono;
 
 /**
  * One attempt of a piece of background work.
@@ -13,7 +13,7 @@ import reactor.core.publisher.Mono;
  * @param mayBeRepeat false if the work has certainly not begun before
  * @param context what {@link StoredContext#capture} has returned to the creator of the work
  * @param timeout after this time, the method is stopped with a {@code TimeoutException}; null for no limit
- * @param stop emits a reason to interrupt the method or to cancel its publisher. The call then fails with that reason
+ * @param run gets the run before its method begins, and may stop it
  * @param scope is opened on each thread that enters the method, and closed when the thread leaves it
  */
 public record Invocation(
@@ -21,5 +21,12 @@ public record Invocation(
         boolean mayBeRepeat,
         Map<String, String> context,
         @Nullable Duration timeout,
-        Mono<Throwable> stop,
-        Supplier<AutoCloseable> scope) {}
+
+        Consumer<SupervisedRun> run,
+        Supplier<AutoCloseable> scope) {
+
+    /** The same with a second consumer of the run. */
+    public Invocation alsoShownTo(Consumer<SupervisedRun> other) {
+        return new Invocation(id, mayBeRepeat, context, timeout, run.andThen(other), scope);
+    }
+}

@@ -21,4 +21,9 @@ public interface MethodAdvice {
 
     /** Makes a call of the method on this thread, with an addition just outside of its transaction advice. */
     @Nullable Object callWith(Around addition, Object bean, Callable<@Nullable Object> call) throws Exception;
+
+    /** Makes a call of the method on this thread, and reports its success to its {@link RunTransactions} before the commit. */
+    default @Nullable Object callReportingSuccess(Object bean, Callable<@Nullable Object> call) throws Exception {
+        return call.call();
+    }
 }

@@ -9,6 +9,14 @@ public interface MethodInvoker {
     /** The most calls of the method that this instance admits at the same time. A source of work should fetch no more than that. */
     int capacity();
 
+    /** The part of the {@link #capacity} for which the connection pools leave room at the moment. */
+    default int currentCapacity() {
+        return capacity();
+    }
+
+    /** @param listener is called when the {@link #currentCapacity} may have changed, and must not block */
+    default void onCapacityChange(Runnable listener) {}
+
     /**
      * Subscribes to the work when the method is admitted, and frees its place when the work has ended. Waiting takes no thread, and ends
      * with a cancellation. The caller limits how much waits.

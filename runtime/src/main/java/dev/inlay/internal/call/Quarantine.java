@@ -3,7 +3,6 @@ package dev.inlay.internal.call;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.internal.delivery.Jitter;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** The back-off for work that may be crashing its workers. The jitter separates it from the work that was lost with it. */
 public final class Quarantine {
@@ -15,12 +14,7 @@ public final class Quarantine {
 
     private Quarantine() {}
 
-    /** How long work waits that was lost so often. */
-    public static Duration after(int losses) {
-        return after(losses, ThreadLocalRandom.current().nextLong());
-    }
-
-    /** The same with a jitter that depends only on the seed. */
+    /** How long work waits that was lost so often. The jitter depends only on the seed. */
     public static Duration after(int losses, long seed) {
         return losses < FIRST_LOSS ? Duration.ZERO : Jitter.shorten(BACKOFF.after(losses - FIRST_LOSS + 1), 0.5, seed);
     }

@@ -4,12 +4,9 @@ import dev.inlay.time.TimeSource;
 import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +36,7 @@ public final class WorkAdmission {
     /** Those with requests; the one that was served last is at the end. */
     private final Set<MethodCalls> backlog = new LinkedHashSet<>();
 
+    private @Nullable PoolPressure pools;
     private int threads;
     private long sequence;
 
@@ -46,28 +44,19 @@ public final class WorkAdmission {
         this.time = time;
     }
 
-    /** The calls of one method. */
-    static final class MethodCalls {
+    /**
+     * Lets the methods that are added from now on follow the load of the connection pools.
+     *
+     * @param connections how many background work may use
+     * @param waitingThreads reads how many threads wait for a connection
+     */
+    public synchronized void followPools(int connections, Mono<Integer> waitingThreads) {
+        pools = new PoolPressure(this, connections, waitingThreads, time);
+    }
 
-        final MethodLimits limits;
-        final @Nullable ConnectionShare connections;
-
-        /** Calls that have begun come first, so no further one takes a thread while they wait for a connection. */
-        private final NavigableSet<Request> requests =
-                new TreeSet<>(Comparator.comparing((Request each) -> !each.hasBegun())
-                        .thenComparingLong(each -> -(long) each.call().priority)
-                        .thenComparingLong(Request::number));
-
-        private int running;
-        private int awaiting;
-        private int held;
-        private boolean hasWarned;
-
-        MethodCalls(MethodLimits limits) {
-            ConnectionShare declared = limits.connections();
-            this.limits = limits;
-            this.connections = declared != null && declared.appliesTo(limits) ? declared : null;
-        }
+    synchronized MethodCalls add(MethodLimits limits) {
+        boolean mayBeHeldBack = limits.isFirm() && limits.concurrency() < Integer.MAX_VALUE;
+        return new MethodCalls(limits, pools != null && mayBeHeldBack ? pools.newWindow(limits) : null);
     }
 
     record Request(
@@ -112,7 +101,8 @@ public final class WorkAdmission {
     private boolean fits(AdmittedCall call, @Nullable ConnectionShare connections) {
         MethodCalls methodCalls = call.methodCalls;
         return (call.hasPlace || hasPlace(methodCalls))
-                && (connections == null || connections.hasRoom(methodCalls.limits, methodCalls.held));
+                && (connections == null
+                        || connections.hasRoom(methodCalls.limits, methodCalls.held, methodCalls.connectionsPerCall));
     }
 
     private boolean hasPlace(MethodCalls methodCalls) {
@@ -122,7 +112,7 @@ public final class WorkAdmission {
         }
 
         // If all calls wait for workflows, those may need a further call of this method.
-        return (methodCalls.running < methodCalls.limits.concurrency() || methodCalls.awaiting == methodCalls.running)
+        return (methodCalls.running < methodCalls.places() || methodCalls.awaiting == methodCalls.running)
                 && (!methodCalls.limits.takesThread()
                         || threads < SHARED_THREADS
                         || methodCalls.running < GUARANTEED_THREADS);
@@ -132,8 +122,12 @@ public final class WorkAdmission {
         count(call, -1);
         call.hasPlace = true;
         call.connection = connections;
-        count(call, 1);
         MethodCalls methodCalls = call.methodCalls;
+        call.weight = methodCalls.connectionsPerCall;
+        count(call, 1);
+        if (pools != null) {
+            pools.started(methodCalls);
+        }
         if (methodCalls.running > MethodLimits.RECOMMENDED
                 && methodCalls.limits.takesThread()
                 && !methodCalls.limits.isFirm()
@@ -162,9 +156,10 @@ public final class WorkAdmission {
         }
         ConnectionShare share = call.connection;
         if (share != null) {
-            methodCalls.held += sign;
-            share.held += sign;
-            share.awaiting += call.awaitedWorkflows + call.awaitedActors > 0 ? sign : 0;
+            int connections = sign * call.weight;
+            methodCalls.held += connections;
+            share.held += connections;
+            share.awaiting += call.awaitedWorkflows + call.awaitedActors > 0 ? connections : 0;
         }
     }
 
@@ -198,12 +193,30 @@ public final class WorkAdmission {
 
     /** Changes the number of workflows and actors that a call waits for. */
     void addAwaited(AdmittedCall call, int workflows, int actors) {
-        List<Request> granted;
-        synchronized (this) {
+        change(() -> {
             count(call, -1);
             call.awaitedWorkflows += workflows;
             call.awaitedActors += actors;
             count(call, 1);
+        });
+    }
+
+    /** A call has several transactions at once, as with {@code REQUIRES_NEW}. The later calls of its method reserve as many connections. */
+    void needsConnections(AdmittedCall call, int connections) {
+        change(() -> {
+            count(call, -1);
+            call.methodCalls.connectionsPerCall = Math.max(connections, call.methodCalls.connectionsPerCall);
+            call.weight = call.methodCalls.connectionsPerCall;
+            count(call, 1);
+        });
+        call.methodCalls.onLimitChange.run();
+    }
+
+    /** Makes a change under the lock, and admits what can run afterwards. */
+    void change(Runnable change) {
+        List<Request> granted;
+        synchronized (this) {
+            change.run();
             granted = grant();
         }
         signal(granted);

@@ -11,6 +11,10 @@ public final class HandBackException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public HandBackException() {
-        super("only another instance of the application has a route for the event", null, false, false);
+        this("only another instance of the application has a route for the event");
+    }
+
+    public HandBackException(String reason) {
+        super(reason, null, false, false);
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
 
     public static final Outcome SUCCEEDED = new Outcome(Kind.SUCCEEDED, "");
+    public static final Outcome COMMITTED = new Outcome(Kind.COMMITTED, "");
     public static final Outcome NOT_FOUND = new Outcome(Kind.NOT_FOUND, "");
 
     public static final Outcome RETURNED = new Outcome(Kind.RETURNED, "");
@@ -22,6 +23,8 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
     /** What it means for the attempts of the trigger. */
     public enum Kind {
         SUCCEEDED,
+        /** It has succeeded, and the transaction of its method has recorded that in the store. */
+        COMMITTED,
         /** The application has received the trigger, or may have. That is one attempt. */
         FAILED,
         /** The application has not received the trigger. That is no attempt. */
@@ -86,7 +89,7 @@ public record Outcome(Kind kind, String reason, @Nullable RetryDecision retry) {
 
     /** Whether the trigger is done, without a retry. */
     public boolean isDelivered() {
-        return kind == Kind.SUCCEEDED || kind == Kind.NOT_FOUND;
+        return kind == Kind.SUCCEEDED || kind == Kind.COMMITTED || kind == Kind.NOT_FOUND;
     }
 
     /** Whether an instance of another version may have a handler that this one lacks. */

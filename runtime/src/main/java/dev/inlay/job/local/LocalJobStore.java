@@ -136,6 +136,11 @@ final class LocalJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Boolean> isRegistered(long run) {
+        return noReplicas();
+    }
+
+    @Override
     public Mono<Void> expel(Replica replica) {
         return noReplicas();
     }

@@ -2,6 +2,7 @@ package dev.inlay.job.remote;
 
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.TriggerLog;
+import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.job.remote.internal.ExtraFields;
 import dev.inlay.protocol.internal.scheduler.SchedulerGrpc;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
+import reactor.core.publisher.Sinks;
 
 /**
  * A stream of due jobs from one scheduler, and of their results in the other direction.
@@ -34,6 +36,8 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     private final long maxBytes;
     private final Runnable connected;
     private final MonoSink<Void> end;
+    private final Sinks.Empty<Void> broken = Sinks.empty();
+    private final TriggerClaim claim = broken::asMono;
 
     private @Nullable ClientCallStreamObserver<WatchJobsRequest> requests;
     private int inProgress;
@@ -107,7 +111,8 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
             requestIfRoom();
         }
         handlers.trigger(job)
-                .contextWrite(context -> attempt == null ? context : context.put(TriggerAttempt.class, attempt))
+                .contextWrite(context -> (attempt == null ? context : context.put(TriggerAttempt.class, attempt))
+                        .put(TriggerClaim.class, claim))
                 .subscribe(
                         accepted -> ended(delivery, accepted ? Outcome.SUCCEEDED : null),
                         error -> failed(delivery, Outcome.of(error)));
@@ -171,8 +176,14 @@ final class JobStream implements ClientResponseObserver<WatchJobsRequest, WatchJ
     }
 
     /** Returns whether the end was intended. */
-    private synchronized boolean ended() {
-        hasEnded = true;
-        return isDraining;
+    private boolean ended() {
+        boolean wasIntended;
+        synchronized (this) {
+            hasEnded = true;
+            wasIntended = isDraining;
+        }
+        // The scheduler delivers the jobs in progress again.
+        broken.tryEmitEmpty();
+        return wasIntended;
     }
 }

@@ -8,8 +8,7 @@ import java.time.Instant;
 
 /**
  * How often a step or an activity has lost its worker. Poison work, whose code crashes its worker, would crash one after the other, so it
- * gets a {@link Quarantine}. The count is kept where it survives the crash: in memory for a worker of an SDK, and in the store for the
- * embedded one.
+ * gets a {@link Quarantine}. This count is for the workers of SDKs, whose crashes this process survives.
  */
 public record CrashCount(int crashes, Instant notBefore) {
 
@@ -28,6 +27,10 @@ public record CrashCount(int crashes, Instant notBefore) {
 
     /** @param name of the workflow or the activity */
     StuckException toException(String name) {
+        return exception(crashes, name);
+    }
+
+    static StuckException exception(int crashes, String name) {
         return new StuckException(
                 StuckReason.WORKER_CRASHES,
                 "workers have disconnected or instances have ended " + crashes + " times while they ran '" + name

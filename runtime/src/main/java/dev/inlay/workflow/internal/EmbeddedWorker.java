@@ -1,6 +1,6 @@
 package dev.inlay.workflow.internal;
 
-import reactor.core.publisher.Mono;
+import dev.inlay.internal.call.CrashCounter;
 
 /** A worker in the process of the engine, which says beforehand what it can run. Thread-safe. */
 public interface EmbeddedWorker extends Worker {
@@ -9,13 +9,8 @@ public interface EmbeddedWorker extends Worker {
 
     boolean hasActivity(String name);
 
-    /**
-     * A step or an attempt is about to run again, because an instance has ended during it. That may be its own doing.
-     *
-     * @param work differs between all steps and attempts of all workflows
-     * @return how often that has happened, if it has to wait
-     */
-    Mono<CrashCount> repeat(String work);
+    /** For the steps and attempts that run again, because an instance has ended during them. That may be their own doing. */
+    CrashCounter crashes();
 
     /** The engine has this worker from now on. */
     void open();

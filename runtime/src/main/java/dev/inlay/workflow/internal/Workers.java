@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal;
 
+import dev.inlay.internal.call.CrashCounter;
+import dev.inlay.internal.call.CrashLoopException;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskScheduledEvent;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
@@ -8,6 +10,7 @@ import dev.inlay.workflow.internal.core.StuckException;
 import dev.inlay.workflow.internal.core.StuckReason;
 import dev.inlay.workflow.internal.core.WorkflowTask;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -47,16 +50,17 @@ final class Workers implements Worker {
     @Override
     public Mono<WorkflowResponse> run(WorkflowTask workflowTask) {
         String name = workflowTask.run().name();
-        return Mono.defer(() -> choose(own -> own.hasWorkflow(name), "@Workflow class with the name '" + name + "'")
+        return endingCount(() -> keyOf(workflowTask), () -> choose(
+                        own -> own.hasWorkflow(name), "@Workflow class with the name '" + name + "'")
                 .run(workflowTask));
     }
 
     @Override
     public Mono<ActivityResponse> run(Activity activity) {
         String name = activity.task().getTaskScheduled().getName();
-        return Mono.defer(
-                () -> choose(own -> own.hasActivity(name), "@Activities bean with the activity '" + name + "'")
-                        .run(activity));
+        return endingCount(() -> keyOf(activity), () -> choose(
+                        own -> own.hasActivity(name), "@Activities bean with the activity '" + name + "'")
+                .run(activity));
     }
 
     /** What only another instance or a worker that is away knows, as during a rolling deployment, waits instead of failing. */
@@ -79,10 +83,7 @@ final class Workers implements Worker {
         EmbeddedWorker own = embedded;
         return own == null || !own.hasWorkflow(run.name())
                 ? Mono.empty()
-                : repeat(
-                        own,
-                        run.name(),
-                        run.executionId() + "/" + workflowTask.past().size());
+                : repeat(own, run.name(), keyOf(workflowTask));
     }
 
     /** The same for an activity that may have begun before. */
@@ -91,15 +92,32 @@ final class Workers implements Worker {
         EmbeddedWorker own = embedded;
         return own == null || !own.hasActivity(task.getName())
                 ? Mono.empty()
-                : repeat(
-                        own,
-                        task.getName(),
-                        activity.instanceId() + "/" + task.getTaskExecutionId() + "/"
-                                + activity.task().getEventId());
+                : repeat(own, task.getName(), keyOf(activity));
     }
 
-    private static Mono<Void> repeat(EmbeddedWorker own, String name, String work) {
-        return own.repeat(work).flatMap(crashes -> Mono.error(crashes.toException(name)));
+    private static Mono<Void> repeat(EmbeddedWorker own, String name, String key) {
+        return own.crashes()
+                .check(key, name)
+                .flatMap(crashes -> own.crashes().begin(key, crashes))
+                .onErrorMap(CrashLoopException.class, refused -> CrashCount.exception(refused.crashes(), name));
+    }
+
+    /** Work that has ended has not crashed, even if a shutdown or a stall makes it run again. */
+    private <T> Mono<T> endingCount(Supplier<String> key, Supplier<Mono<T>> work) {
+        EmbeddedWorker own = embedded;
+        return Mono.defer(() -> own == null || !own.crashes().hasOpen()
+                ? work.get()
+                : work.get().doFinally(signal -> own.crashes().end(key.get()).subscribe()));
+    }
+
+    private static String keyOf(WorkflowTask step) {
+        return CrashCounter.key(step.run().executionId() + "/" + step.past().size());
+    }
+
+    private static String keyOf(Activity activity) {
+        return CrashCounter.key(
+                activity.instanceId() + "/" + activity.task().getTaskScheduled().getTaskExecutionId() + "/"
+                        + activity.task().getEventId());
     }
 
     void evict(String instanceId) {

@@ -142,7 +142,18 @@ class ActorClassTests {
     }
 
     @Test
-    void suggestsTheFormatOfDays() {
-        assertThatThrownBy(() -> new ActorClass(WithDays.class)).hasMessageContaining("P7D instead of 7d");
+    void acceptsDaysAndPlaceholders() {
+        assertThat(new ActorClass(WithDays.class)
+                        .reminders()
+                        .schedules()
+                        .get("expire")
+                        .dueTime())
+                .isEqualTo("168h");
+        assertThat(ActorClass.of(WithDays.class, text -> text.replace("7d", "PT5M"))
+                        .reminders()
+                        .schedules()
+                        .get("expire")
+                        .dueTime())
+                .isEqualTo("PT5M");
     }
 }

@@ -3,8 +3,6 @@ package dev.inlay.internal.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import ch.qos.logback.classic.Level;
-import dev.inlay.component.LogLines;
 import dev.inlay.time.TimeSource;
 import io.micrometer.tracing.Tracer;
 import java.time.Duration;
@@ -136,22 +134,6 @@ class CrashGuardTests {
     }
 
     @Test
-    void a_method_that_ignores_its_interrupt_is_reported_with_its_stack_after_ten_seconds() {
-        try (LogLines lines = new LogLines(BackgroundMethod.class)) {
-            subscribe(method(restart()).reportIgnoredStop(Thread.currentThread()));
-            clock.advanceTimeBy(Duration.ofSeconds(9));
-            assertThat(lines.at(Level.ERROR)).isEmpty();
-
-            clock.advanceTimeBy(Duration.ofSeconds(1));
-
-            assertThat(lines.at(Level.ERROR))
-                    .singleElement()
-                    .asString()
-                    .contains("method was interrupted", "cure:", "getStackTrace");
-        }
-    }
-
-    @Test
     void a_value_of_the_wrong_type_makes_a_context_malformed() {
         BackgroundMethod method =
                 method(restart(), new NamedContext(List.of(), List.of(), List.of("tenant"), 100, () -> Tracer.NOOP));
@@ -169,7 +151,8 @@ class CrashGuardTests {
                 new NoAdvice(),
                 new WorkAdmission(TimeSource.of(clock)),
                 context,
-                guard);
+                guard,
+                new RunSupervisor(TimeSource.of(clock)));
     }
 
     private static final class NoAdvice implements MethodAdvice {

@@ -7,6 +7,7 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -21,11 +22,11 @@ class WorkAdmissionTests {
     private final WorkAdmission admission = new WorkAdmission(TimeSource.of(clock));
     private final ConnectionShare share = new ConnectionShare(1, 2);
 
-    private WorkAdmission.MethodCalls method(@Nullable ConnectionShare connections, boolean isFirm) {
-        return new WorkAdmission.MethodCalls(new MethodLimits("method", 10, true, connections, isFirm, null));
+    private MethodCalls method(@Nullable ConnectionShare connections, boolean isFirm) {
+        return admission.add(new MethodLimits("method", 10, true, connections, isFirm, null));
     }
 
-    private AdmittedCall call(WorkAdmission.MethodCalls methodCalls, int priority) {
+    private AdmittedCall call(MethodCalls methodCalls, int priority) {
         AdmittedCall admittedCall = new AdmittedCall(admission, methodCalls, priority);
         Mono<Void> granted = admission.request(admittedCall, methodCalls.connections);
         assertThat(admittedCall.hasPlace).isEqualTo(granted == null);
@@ -34,7 +35,7 @@ class WorkAdmissionTests {
 
     @Test
     void priority_orders_the_calls_of_a_method_and_starves_no_other_method() {
-        WorkAdmission.MethodCalls busy = method(share, true);
+        MethodCalls busy = method(share, true);
         AdmittedCall first = call(busy, 0);
         AdmittedCall later = call(busy, 1);
         AdmittedCall urgent = call(busy, 2);
@@ -51,7 +52,7 @@ class WorkAdmissionTests {
 
     @Test
     void a_transaction_that_awaits_a_workflow_lets_its_activity_in() {
-        WorkAdmission.MethodCalls jobs = method(share, true);
+        MethodCalls jobs = method(share, true);
         AdmittedCall job = call(jobs, 0);
         AdmittedCall nextJob = call(jobs, 0);
         AdmittedCall activity = call(method(share, true), 0);
@@ -67,7 +68,7 @@ class WorkAdmissionTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void only_a_method_that_was_written_without_limits_gets_the_whole_pool_when_nothing_ends(boolean isFirm) {
-        WorkAdmission.MethodCalls methodCalls = method(share, isFirm);
+        MethodCalls methodCalls = method(share, isFirm);
         List<AdmittedCall> calls = List.of(call(methodCalls, 0), call(methodCalls, 0), call(methodCalls, 0));
 
         clock.advanceTimeBy(Duration.ofMinutes(1));
@@ -97,8 +98,8 @@ class WorkAdmissionTests {
     @Test
     void each_method_gets_a_worker_and_the_highest_priority_gets_the_rest() {
         MethodLimits limits = new MethodLimits("method", 10, true, null, true, new WorkerLimit(3));
-        WorkAdmission.MethodCalls usual = new WorkAdmission.MethodCalls(limits);
-        WorkAdmission.MethodCalls urgent = new WorkAdmission.MethodCalls(limits);
+        MethodCalls usual = admission.add(limits);
+        MethodCalls urgent = admission.add(limits);
         List<AdmittedCall> running = List.of(call(usual, 0), call(usual, 0), call(usual, 0));
         List<AdmittedCall> waiting =
                 List.of(call(usual, 0), call(usual, 0), call(urgent, 1), call(urgent, 1), call(urgent, 1));
@@ -132,7 +133,47 @@ class WorkAdmissionTests {
     }
 
     private List<AdmittedCall> eightCalls(ConnectionShare pool, int priority) {
-        WorkAdmission.MethodCalls methodCalls = method(pool, true);
+        MethodCalls methodCalls = method(pool, true);
         return Stream.generate(() -> call(methodCalls, priority)).limit(8).toList();
+    }
+
+    @Test
+    void a_method_that_nests_transactions_reserves_a_connection_for_each() {
+        ConnectionShare pool = new ConnectionShare(9, 10);
+        MethodCalls methodCalls = method(pool, true);
+        AdmittedCall first = call(methodCalls, 0);
+        first.beforeTransaction(pool, "own");
+        first.beforeTransaction(pool, "audit");
+
+        List<AdmittedCall> later =
+                Stream.generate(() -> call(methodCalls, 0)).limit(5).toList();
+
+        assertThat(later).map(each -> each.hasPlace).containsExactly(true, true, true, false, false);
+        assertThat(methodCalls.currentLimit()).isEqualTo(5);
+        admission.release(first, true);
+        assertThat(later).map(each -> each.hasPlace).containsExactly(true, true, true, true, false);
+    }
+
+    @Test
+    void calls_begin_with_the_size_of_the_pool_and_are_held_back_while_threads_wait_for_it() {
+        AtomicInteger waiting = new AtomicInteger();
+        admission.followPools(4, Mono.fromSupplier(waiting::get));
+        MethodCalls methodCalls = method(null, true);
+        List<AdmittedCall> calls =
+                Stream.generate(() -> call(methodCalls, 0)).limit(30).toList();
+        assertThat(methodCalls.running).isEqualTo(4);
+
+        clock.advanceTimeBy(Duration.ofSeconds(2));
+        assertThat(methodCalls.running).isEqualTo(10);
+
+        waiting.set(50);
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        calls.subList(0, 10).forEach(each -> admission.release(each, true));
+        clock.advanceTimeBy(Duration.ofSeconds(1));
+        assertThat(methodCalls.running).as("half of the share goes on").isEqualTo(2);
+
+        waiting.set(0);
+        clock.advanceTimeBy(Duration.ofSeconds(2));
+        assertThat(methodCalls.running).isEqualTo(10);
     }
 }

@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.time.internal.DetachedThreads;
@@ -264,8 +265,8 @@ final class BeanLab implements AutoCloseable {
         }
 
         @Override
-        public Mono<CrashCount> repeat(String work) {
-            return worker.repeat(work);
+        public CrashCounter crashes() {
+            return worker.crashes();
         }
 
         @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inlay.InlayRuntime;
-import dev.inlay.internal.call.CrashGuard;
+import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.HintStore;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.SideStore;
@@ -88,7 +88,9 @@ abstract class BackgroundContract {
 
     static HintStore crashes() {
         return SideStore.unobserved(
-                latest.getBean(InlayRuntime.class).client(LazyWorkflows.class).context(), "crashes", CrashGuard.MEMORY);
+                latest.getBean(InlayRuntime.class).client(LazyWorkflows.class).context(),
+                "crashes",
+                CrashCounter.MEMORY);
     }
 
     static void until(Callable<Boolean> condition) {

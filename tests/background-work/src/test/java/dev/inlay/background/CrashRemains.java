@@ -3,6 +3,7 @@ package dev.inlay.background;
 import dev.inlay.InlayRuntime;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.job.internal.trigger.Micros;
 import dev.inlay.protocol.internal.workflow.HistoryEvent;
@@ -80,7 +81,7 @@ record CrashRemains(BlockContext app) {
         if (event.hasTaskScheduled()) {
             Repetitions repetitions = Repetitions.newBuilder()
                     .setCount(4)
-                    .setNotBefore(Instant.now().plus(CrashGuard.MEMORY).getEpochSecond())
+                    .setNotBefore(Instant.now().plus(CrashCounter.MEMORY).getEpochSecond())
                     .build();
             count(
                     "repetitions",
@@ -90,7 +91,7 @@ record CrashRemains(BlockContext app) {
     }
 
     private void count(String kind, String work, byte[] value) {
-        SideStore.unobserved(app, kind, CrashGuard.MEMORY)
+        SideStore.unobserved(app, kind, CrashCounter.MEMORY)
                 .write(uuid(work), value)
                 .block(LIMIT);
     }

@@ -105,6 +105,11 @@ final class RedisJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Boolean> isRegistered(long run) {
+        return script.call("isRegistered", Long.toString(run)).map(reply -> reply.flag());
+    }
+
+    @Override
     public Mono<Void> expel(Replica replica) {
         return script.call("remove", replica.id(), replica.run(), replica.renewals())
                 .then(releaseAbandoned());

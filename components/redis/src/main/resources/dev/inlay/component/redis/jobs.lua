@@ -184,6 +184,14 @@ function operations.renew(id)
   end
 end
 
+function operations.isRegistered(itsRun)
+  local all, found = redis.call('HGETALL', replicas), 0
+  for i = 2, #all, 2 do
+    if all[i]:match('^%d+') == itsRun then found = 1 end
+  end
+  add(found)
+end
+
 -- Without renewals, whatever their number.
 function operations.remove(id, itsRun, renewals)
   local foundRun, foundRenewals = registration(id)

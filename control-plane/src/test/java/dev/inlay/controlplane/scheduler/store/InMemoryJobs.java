@@ -142,6 +142,11 @@ public final class InMemoryJobs {
         }
 
         @Override
+        public Mono<Boolean> isRegistered(long run) {
+            return call(() -> replicas.values().stream().anyMatch(each -> each.run() == run));
+        }
+
+        @Override
         public Mono<Void> expel(Replica replica) {
             return run(() -> {
                 replicas.values().remove(replica);

@@ -4,6 +4,7 @@ import dev.inlay.actor.Actor;
 import dev.inlay.actor.typed.ActorClass;
 import dev.inlay.annotation.InternalApi;
 import dev.inlay.spring.AnnotatedTypes;
+import dev.inlay.spring.internal.call.ActorClasses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -13,6 +14,7 @@ import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.ClassUtils;
 
 /**
  * Detects the {@link Actor} classes of the application and registers an {@link ActorClass} bean for each of them. The actors
@@ -34,7 +36,10 @@ public final class ActorClassRegistrar implements ImportBeanDefinitionRegistrar 
     public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
         types.find(Actor.class, type -> !type.isInterface()).forEach(type -> {
             warnIfBean(type.getName(), registry);
-            RootBeanDefinition definition = new RootBeanDefinition(ActorClass.class);
+            RootBeanDefinition definition = new RootBeanDefinition(ActorClasses.class);
+            definition.setTargetType(ActorClass.class);
+            definition.setResolvedFactoryMethod(ClassUtils.getMethod(ActorClasses.class, "of", (Class<?>[]) null));
+            definition.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
             // By name: code that ahead-of-time processing generates cannot refer to a class that is not public.
             definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type.getName());
             // Actors are initialized under the name of their class. Spring 6 remembers by name that a bean needs no

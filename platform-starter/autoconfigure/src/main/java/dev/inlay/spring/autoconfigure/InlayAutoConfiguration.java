@@ -15,6 +15,7 @@ import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.InlayRuntimeCustomizer;
 import dev.inlay.spring.internal.VersionedDefaults;
 import dev.inlay.spring.internal.call.BackgroundLifecycle;
+import dev.inlay.spring.internal.call.BackgroundShutdown;
 import dev.inlay.spring.internal.json.ApplicationCodec;
 import dev.inlay.spring.internal.report.DiscardedCallCheck;
 import dev.inlay.spring.internal.report.StartupSummary;
@@ -95,6 +96,12 @@ public class InlayAutoConfiguration {
     @Bean
     BackgroundLifecycle inlayBackgroundLifecycle(ApplicationContext context, InlayProperties properties) {
         return new BackgroundLifecycle(context, properties);
+    }
+
+    @Bean
+    BackgroundShutdown inlayBackgroundShutdown(
+            ApplicationContext context, BackgroundLifecycle background, InlayProperties properties) {
+        return new BackgroundShutdown(context, background, properties.shutdownGrace());
     }
 
     /** For applications without a JSON mapper of their own. */

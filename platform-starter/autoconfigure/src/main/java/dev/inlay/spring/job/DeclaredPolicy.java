@@ -1,7 +1,9 @@
 package dev.inlay.spring.job;
 
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.delivery.Backoff;
 import dev.inlay.job.internal.run.JobPolicy;
+import dev.inlay.spring.internal.call.SpringAnnotations;
 import dev.inlay.workflow.internal.typed.QueueSettings;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
@@ -19,11 +21,11 @@ final class DeclaredPolicy {
     private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
     private final MergedAnnotation<?> attributes;
-    private final StringValueResolver texts;
+    private final AnnotationReader reader;
 
     private DeclaredPolicy(Annotation annotation, StringValueResolver texts) {
         this.attributes = MergedAnnotation.from(annotation);
-        this.texts = texts;
+        this.reader = new SpringAnnotations(texts);
     }
 
     /**
@@ -74,15 +76,14 @@ final class DeclaredPolicy {
     }
 
     private @Nullable Duration duration(String name) {
-        String text = text(name);
-        Duration value = text.isEmpty() ? null : DeclaredSchedule.duration(name, text);
+        Duration value = reader.duration(name, attributes.getString(name));
         if (value != null && value.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException(name + " is '" + text + "' (expected: at most 100 years)");
+            throw new IllegalArgumentException(name + " is '" + text(name) + "' (expected: at most 100 years)");
         }
         return value;
     }
 
     private String text(String name) {
-        return DeclaredSchedule.resolve(attributes.getString(name), texts);
+        return reader.resolve(attributes.getString(name));
     }
 }

@@ -1,20 +1,19 @@
 package dev.inlay.spring.job;
 
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.schedule.CronDifference;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobOptions;
 import dev.inlay.scheduler.TriggerTimes;
 import dev.inlay.scheduler.internal.ScheduleSyntax;
-import dev.inlay.time.Durations;
+import dev.inlay.spring.internal.call.SpringAnnotations;
 import dev.inlay.time.TimeSource;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.StringValueResolver;
 
 /** Reads the schedule in a {@link Job @Job}. */
@@ -53,7 +52,7 @@ final class DeclaredSchedule {
                     "zone is '" + zone + "' (expected: only with a cron expression that names no time zone)");
         }
         String schedule = cron.isEmpty()
-                ? JobOptions.every(duration("every", every)).schedule()
+                ? JobOptions.every(AnnotationReader.positive("every", every)).schedule()
                 : zone.isEmpty() ? cron : "TZ=" + zone + " " + cron;
         return checked(Objects.requireNonNull(schedule));
     }
@@ -88,20 +87,6 @@ final class DeclaredSchedule {
     }
 
     static String resolve(String text, StringValueResolver texts) {
-        return Objects.requireNonNullElse(texts.resolveStringValue(text), "").strip();
-    }
-
-    static Duration duration(String attribute, String text) {
-        Duration period;
-        try {
-            period = text.matches("(\\d+[hms]){2,}") ? Durations.parse(text) : DurationStyle.detectAndParse(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    attribute + " is '" + text + "' (expected: a duration, as 30s, 1h30m, 7d or PT5M)", e);
-        }
-        if (period.isNegative() || period.isZero()) {
-            throw new IllegalArgumentException(attribute + " is '" + text + "' (expected: more than zero)");
-        }
-        return period;
+        return new SpringAnnotations(texts).resolve(text);
     }
 }

@@ -4,6 +4,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.block.BlockContext;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
+import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.job.Durable;
 import dev.inlay.job.Job;
 import dev.inlay.job.JobClient;
@@ -14,6 +15,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.JobProperties;
 import dev.inlay.spring.internal.call.BeanInvoker;
+import dev.inlay.spring.internal.job.DurableScheduling;
 import dev.inlay.time.TimeSource;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.typed.Values;
@@ -169,13 +171,15 @@ final class JobRegistration {
                 : ScheduledMethod.NONE;
         scheduled.jobs().stream().skip(1).forEach(job -> reserve(job, method));
         scheduled.schedules().forEach((job, options) -> declare(job, options, policy));
+        MethodInvoker invoker = method.method().invoker(BeanInvoker.class);
+        DurableScheduling spring = isScheduled ? ScheduledMethod.scheduling(method, beans) : null;
         JobDefinition definition = new JobDefinition(
                 name,
                 scheduled.jobs(),
                 true,
                 selection.has(name) ? scheduled.runsAfter() : null,
                 policy,
-                method.method().invoker(BeanInvoker.class),
+                spring == null ? invoker : new ScheduledInvoker(invoker, method, spring.registrar()),
                 (due, data) -> arguments.read(data));
         targets.add(new ProxyRecorder.Target(method, definition, arguments));
         return definition;

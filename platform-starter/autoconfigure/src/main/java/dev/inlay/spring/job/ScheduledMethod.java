@@ -91,7 +91,8 @@ record ScheduledMethod(
         return new ScheduledMethod(jobs, schedules, delays.isEmpty() ? null : Collections.min(delays));
     }
 
-    private static @Nullable DurableScheduling scheduling(AnnotatedJob method, ListableBeanFactory beans) {
+    /** Null unless scheduling is enabled. */
+    static @Nullable DurableScheduling scheduling(AnnotatedJob method, ListableBeanFactory beans) {
         DurableScheduling found = null;
         for (String name : beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false)) {
             if (!(beans.getBean(name) instanceof DurableScheduling own)) {

@@ -9,7 +9,7 @@ import org.springframework.context.SmartLifecycle;
  *
  * <pre>
  * startup:  components → outbox → beans of the application → API → web server → ApplicationReadyEvent → serving
- * shutdown: serving → web server (graceful) → remaining actors → API → beans of the application → outbox → components
+ * shutdown: serving → remaining background work → web server (graceful) → remaining actors → API → beans of the application → outbox → components
  * </pre>
  *
  * <p>This order guarantees that components are available to all other beans, that calls from other applications arrive

@@ -1,11 +1,16 @@
 package dev.inlay.spring.outbox;
 
+import dev.inlay.spring.internal.datasource.DataSourceWrappers;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Inspects data sources and connection factories by the names of their properties, because each pool is an optional library. */
 final class ConnectionPools {
@@ -17,6 +22,14 @@ final class ConnectionPools {
     private static final List<String> SIZES =
             List.of("maximumPoolSize", "metrics.maxAllocatedSize", "maxActive", "maxTotal", "maxPoolSize");
 
+    /** Where Hikari, Tomcat's pool, DBCP, Druid and Oracle's say how many threads wait. */
+    private static final List<String> WAITING = List.of(
+            "hikariPoolMXBean.threadsAwaitingConnection",
+            "pool.waitCount",
+            "connectionPool.numWaiters",
+            "waitThreadCount",
+            "statistics.pendingRequestsCount");
+
     /** Hibernate's settings that choose a connection, a schema or a user for each tenant. */
     private static final List<String> MULTITENANCY = List.of(
             "hibernate.multi_tenant_connection_provider",
@@ -27,16 +40,37 @@ final class ConnectionPools {
 
     private ConnectionPools() {}
 
-    /** Also behind the proxies of Spring; 0 if it is not known. */
-    static int sizeOf(Object pool) {
-        Object target = property(pool, TARGET);
-        return target == null ? ownSize(pool) : sizeOf(target);
+    /** The pools behind all wrappers and routers, the default one first; at least the source itself. */
+    static List<?> behind(Object source) {
+        if (source instanceof DataSource jdbc) {
+            return DataSourceWrappers.pools(jdbc);
+        }
+        // R2DBC's wrappers have this method, but so has its pool.
+        Method unwrap = ownSize(source) > 0 ? null : ClassUtils.getMethodIfAvailable(source.getClass(), "unwrap");
+        Object inner =
+                unwrap == null || !unwrap.trySetAccessible() ? null : ReflectionUtils.invokeMethod(unwrap, source);
+        return inner == null || inner == source ? List.of(source) : behind(inner);
+    }
+
+    /** That of the default pool; 0 if it is not known. */
+    static int sizeOf(Object source) {
+        return ownSize(behind(source).get(0));
+    }
+
+    static int waitingThreads(Object source) {
+        return behind(source).stream()
+                .mapToInt(pool -> firstPositive(pool, WAITING))
+                .sum();
     }
 
     private static int ownSize(Object pool) {
-        for (String name : SIZES) {
-            if (property(pool, name) instanceof Integer size && size > 0) {
-                return size;
+        return firstPositive(pool, SIZES);
+    }
+
+    private static int firstPositive(Object pool, List<String> properties) {
+        for (String name : properties) {
+            if (property(pool, name) instanceof Integer number && number > 0) {
+                return number;
             }
         }
         return 0;

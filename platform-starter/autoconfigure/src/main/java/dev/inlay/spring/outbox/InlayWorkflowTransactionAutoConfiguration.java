@@ -24,6 +24,11 @@ import org.springframework.transaction.PlatformTransactionManager;
 class InlayWorkflowTransactionAutoConfiguration {
 
     @Bean
+    static RunTransactionListener.Installer inlayRunTransactionListeners() {
+        return new RunTransactionListener.Installer();
+    }
+
+    @Bean
     @Lazy
     @ConditionalOnBean(Outbox.class)
     WorkflowOutbox inlayWorkflowOutbox(Outbox outbox) {

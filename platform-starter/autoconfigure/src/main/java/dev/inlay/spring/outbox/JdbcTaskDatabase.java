@@ -1,36 +1,19 @@
 package dev.inlay.spring.outbox;
 
-import dev.inlay.internal.sql.Sql;
-import dev.inlay.internal.sql.SqlProduct;
-import dev.inlay.spring.internal.sql.JdbcSql;
-import java.sql.Connection;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceUtils;
-import reactor.core.publisher.Mono;
 
 /** The transaction is that of the thread. */
-record JdbcTaskDatabase(JdbcDatabase database, JdbcTemplate jdbc) implements TaskDatabase {
+final class JdbcTaskDatabase extends JdbcCaller implements TaskDatabase {
+
+    private final JdbcDatabase database;
 
     JdbcTaskDatabase(JdbcDatabase database) {
-        this(database, new JdbcTemplate(database.dataSource()));
+        super(new JdbcTemplate(database.dataSource()));
+        this.database = database;
     }
 
     @Override
-    public Sql statements() {
-        return new JdbcSql(jdbc);
-    }
-
-    /** A pool that does not reveal the connection only causes more lookups. */
-    @Override
-    public Mono<Object> connectionTo(SqlProduct product) {
-        return Mono.<Object>fromCallable(() -> jdbc.execute((Connection connection) ->
-                product.hasName(connection.getMetaData().getDatabaseProductName())
-                        ? DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class)
-                        : null));
-    }
-
-    @Override
-    public <T> Mono<T> await(Mono<T> work) {
-        return SideCalls.onCallerThread(work, "a call of enqueue");
+    public JdbcDatabase database() {
+        return database;
     }
 }

@@ -2,15 +2,18 @@ package dev.inlay.spring.outbox;
 
 import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.ConnectionShare;
+import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.spring.internal.call.ConnectionShares;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -23,6 +26,8 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.jta.JtaTransactionManager;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Lets the transactions of background work wait for their share of a pool. Only for the thread that starts the application. */
 final class TransactionAdmission implements ConnectionShares {
@@ -35,8 +40,11 @@ final class TransactionAdmission implements ConnectionShares {
     private final ConfigurableListableBeanFactory beans;
     private final @Nullable Integer limit;
 
-    /** By data source or connection factory. */
+    /** By the pools behind a data source or connection factory, because several wrappers may lead to the same one. */
     private final Map<Object, ConnectionShare> shares = new HashMap<>();
+
+    private final List<Object> sources = new CopyOnWriteArrayList<>();
+    private int largestShare;
 
     /** @param limit the value of {@code inlay.background.connections} */
     TransactionAdmission(ConfigurableListableBeanFactory beans, @Nullable Integer limit) {
@@ -50,9 +58,7 @@ final class TransactionAdmission implements ConnectionShares {
     private void listenTo(PlatformTransactionManager bean) {
         ConnectionShare share = shareOf(bean);
         if (share != null && unwrap(bean) instanceof ConfigurableTransactionManager manager) {
-            List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-            listeners.add(new Listener(share));
-            manager.setTransactionExecutionListeners(listeners);
+            TransactionListeners.add(manager, new Listener(share));
         }
     }
 
@@ -80,14 +86,43 @@ final class TransactionAdmission implements ConnectionShares {
                 : ConnectionPools.property(
                         unwrap(manager),
                         manager instanceof ReactiveTransactionManager ? "connectionFactory" : "dataSource");
-        return pool == null || (limit != null && limit == 0) ? null : shares.computeIfAbsent(pool, this::newShare);
+        return pool == null || (limit != null && limit == 0)
+                ? null
+                : shares.computeIfAbsent(ConnectionPools.behind(pool), absent -> newShare(pool));
     }
 
     private ConnectionShare newShare(Object pool) {
         int size = ConnectionPools.sizeOf(pool);
         int allButOne = Math.max(1, (size == 0 ? ConnectionPools.USUAL_SIZE : size) - 1);
+        if (size == 0 && limit == null) {
+            Class<?> type = ConnectionPools.behind(pool).get(0).getClass();
+            // Spring's own data sources, such as an embedded database, have no pool that could run out.
+            LoggerFactory.getLogger(TransactionAdmission.class)
+                    .atLevel(type.getName().startsWith("org.springframework.jdbc.") ? Level.INFO : Level.WARN)
+                    .log(
+                            "The size of the connection pool of {} cannot be read, so background work assumes {} connections (cure: set inlay.background.connections to less than its size)",
+                            type.getName(),
+                            ConnectionPools.USUAL_SIZE);
+        }
+        if (pool instanceof DataSource) {
+            sources.add(pool);
+            largestShare = Math.max(largestShare, limit == null ? allButOne : limit);
+        }
         return new ConnectionShare(
                 limit == null ? allButOne : limit, limit != null || ConnectionPools.isLazy(pool) ? 0 : size);
+    }
+
+    @Override
+    public void reportLoadTo(WorkAdmission admission) {
+        if (!sources.isEmpty()) {
+            // A scoped proxy may create its pool for this call.
+            admission.followPools(
+                    largestShare,
+                    Mono.fromCallable(() -> sources.stream()
+                                    .mapToInt(ConnectionPools::waitingThreads)
+                                    .sum())
+                            .subscribeOn(Schedulers.boundedElastic()));
+        }
     }
 
     /** Sees the transactions that begin anywhere below a method. */
@@ -96,7 +131,7 @@ final class TransactionAdmission implements ConnectionShares {
         @Override
         public void beforeBegin(TransactionExecution transaction) {
             AdmittedCall admittedCall = AdmittedCall.current();
-            if (admittedCall != null) {
+            if (admittedCall != null && !transaction.isNested()) {
                 admittedCall.beforeTransaction(share, transaction);
             }
         }
@@ -105,14 +140,6 @@ final class TransactionAdmission implements ConnectionShares {
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             if (failure != null) {
                 ended(transaction);
-            }
-        }
-
-        @Override
-        public void beforeCommit(TransactionExecution transaction) {
-            AdmittedCall admittedCall = AdmittedCall.current();
-            if (admittedCall != null) {
-                admittedCall.beforeCommit(transaction);
             }
         }
 

@@ -1,8 +1,6 @@
 package dev.inlay.spring.outbox;
 
 import dev.inlay.annotation.InternalApi;
-import java.util.ArrayList;
-import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -20,12 +18,11 @@ public final class TransactionTracker implements BeanPostProcessor, PriorityOrde
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof AbstractPlatformTransactionManager manager) {
-            // The application may have set a list that cannot be changed.
-            List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-            listeners.add(new Listener(
-                    JdbcDatabases.dataSource(manager).findAny().orElse(null),
-                    manager instanceof JtaTransactionManager));
-            manager.setTransactionExecutionListeners(listeners);
+            TransactionListeners.add(
+                    manager,
+                    new Listener(
+                            JdbcDatabases.dataSource(manager).findAny().orElse(null),
+                            manager instanceof JtaTransactionManager));
         }
         return bean;
     }

@@ -3,6 +3,7 @@ package dev.inlay.spring.topic;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.ContextText;
 import dev.inlay.internal.call.CrashLoopException;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.pubsub.CloudEvent;
 import dev.inlay.pubsub.DropEventException;
@@ -137,7 +138,7 @@ final class TopicMethod implements EventHandler {
     }
 
     private boolean isDropped(Throwable error) {
-        return !(error instanceof CrashLoopException)
+        return !(error instanceof CrashLoopException || error instanceof HandBackException)
                 && Arrays.stream(topic.dropOn()).anyMatch(type -> type.isInstance(FatalErrorException.unwrap(error)));
     }
 }

@@ -77,6 +77,7 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     private Set<String> remindedTypes = Set.of();
     private Set<String> excludedTypes = Set.of();
     private @Nullable JobHandler reminders;
+    private boolean hasTasks;
 
     /**
      * Connects to nothing yet.
@@ -245,9 +246,15 @@ public final class ClusterJobScheduler extends StoreJobScheduler implements Task
     @Override
     public synchronized void offer(List<MethodOffer> offered) {
         super.offer(offered);
-        if (offered.stream().anyMatch(MethodOffer::isDurable)) {
+        if (!hasTasks && offered.stream().anyMatch(MethodOffer::isDurable)) {
+            hasTasks = true;
             prepareTaskInserts();
         }
+    }
+
+    @Override
+    public boolean competesForJobs() {
+        return true;
     }
 
     private void prepareTaskInserts() {

@@ -146,6 +146,11 @@ public final class Dispatcher {
         if (stream == null) {
             return List.of();
         }
+        if (subscription.differsOnlyInOffers(stream.subscription)) {
+            // Capacities change often, and must not cause a claim for each target.
+            stream.subscription = subscription;
+            return List.of();
+        }
         List<Target> previous = subscriptionTargets(stream);
         previous.forEach(target -> target.streams.remove(stream));
         stream.subscription = subscription;

@@ -23,5 +23,10 @@ public record MethodOffer(String name, List<String> jobs, boolean isDurable, int
 
         /** Replaces the methods of this instance. */
         void offer(List<MethodOffer> methods);
+
+        /** Whether this instance claims jobs in competition with others, and so should offer only the room that it has at the moment. */
+        default boolean competesForJobs() {
+            return false;
+        }
     }
 }

@@ -3,8 +3,11 @@ package dev.inlay.job.internal.delivery;
 import com.google.protobuf.Any;
 import dev.inlay.job.internal.store.JobStore;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The {@link Outbox} of each open stream. Belongs to the {@link LoopThread}. */
@@ -41,12 +44,17 @@ final class Outboxes {
         }
     }
 
-    /** The delivery waits for {@link #flush}. */
-    void add(Delivery delivery) {
-        Outbox outbox = byStream.get(delivery.stream());
-        if (outbox != null) {
-            outbox.add(delivery);
+    /** Sends deliveries as soon as their streams take them. */
+    void sendAll(List<Delivery> deliveries) {
+        Set<Outbox> filled = new LinkedHashSet<>();
+        for (Delivery delivery : deliveries) {
+            Outbox outbox = byStream.get(delivery.stream());
+            if (outbox != null) {
+                outbox.add(delivery);
+                filled.add(outbox);
+            }
         }
+        filled.forEach(Outbox::flush);
     }
 
     void flush(long stream) {

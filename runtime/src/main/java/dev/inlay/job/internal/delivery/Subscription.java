@@ -50,4 +50,11 @@ public record Subscription(Set<String> targets, List<Limit> limits, long instanc
         }
         return new Subscription(accepted, limits, instance, byTarget);
     }
+
+    boolean differsOnlyInOffers(Subscription other) {
+        return !methods.equals(other.methods)
+                && methods.keySet().equals(other.methods.keySet())
+                && targets.equals(other.targets)
+                && limits.equals(other.limits);
+    }
 }

@@ -2,6 +2,7 @@ package dev.inlay.job.internal.delivery;
 
 import com.google.protobuf.Any;
 import dev.inlay.internal.concurrent.RateLimit;
+import dev.inlay.internal.delivery.Jitter;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.JobKeys;
@@ -11,7 +12,6 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +34,11 @@ public final class TriggerLoop {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
+    /** When a job is tried again that is running on another replica. With a jitter, because two replicas may have refused each other. */
+    private static final Duration OVERLAP_DELAY = Duration.ofSeconds(1);
+
     private final JobStore store;
+    private final JobTimes times;
     private final TriggerListener listener;
     private final TimeSource time;
     private final LoopThread thread;
@@ -49,9 +53,11 @@ public final class TriggerLoop {
     private final DueClaims due;
     private final Outboxes outboxes;
     private final TriggerResults results;
+    private final NameExclusion names;
     private final AtomicLong lastStream = new AtomicLong();
     private final Disposable.Swap ticks = Disposables.swap();
     private final Sinks.Empty<Void> idle = Sinks.empty();
+    private @Nullable ReplicaLease lease;
     private boolean isTickScheduled;
     private volatile boolean isStopping;
 
@@ -69,6 +75,7 @@ public final class TriggerLoop {
             Scheduler scheduler,
             TimeSource time) {
         this.store = store;
+        this.times = times;
         this.listener = listener;
         this.time = time;
         this.thread = new LoopThread(scheduler, time);
@@ -84,6 +91,7 @@ public final class TriggerLoop {
                 store, dispatcher, lostClaims, parked, alarm, thread, time, claimed -> dispatch(claimed, ""));
         this.outboxes = new Outboxes(store, dispatcher, thread, sentBytes, this::drop);
         this.results = new TriggerResults(store, times, listener, lostClaims, alarm, thread, time, this::afterChange);
+        this.names = new NameExclusion(store, dispatcher, thread, outboxes::sendAll, this::deferOverlap);
     }
 
     /** The stream of an application. */
@@ -96,6 +104,11 @@ public final class TriggerLoop {
         /** The connection can send again. */
         public void ready() {
             thread.execute(() -> outboxes.flush(id));
+        }
+
+        /** Only from within {@link Outlet#send}. */
+        public TriggerClaim claimOf(Delivery delivery) {
+            return lease == null ? TriggerClaim.PERMANENT : new StoredClaim(delivery, lease, store, times, time);
         }
 
         /** The application has returned the result of a delivery. Unknown ones are ignored. */
@@ -121,6 +134,7 @@ public final class TriggerLoop {
             thread.execute(() -> {
                 if (outboxes.close(id)) {
                     streamsChanged(dispatcher.disconnect(id));
+                    names.deliveriesEnded();
                 }
             });
         }
@@ -218,10 +232,16 @@ public final class TriggerLoop {
         return pauses.reload().then(Mono.create(done -> thread.execute(done::success)));
     }
 
+    /** The triggers that are sent from now on depend on this lease. */
+    public void joined(ReplicaLease current) {
+        thread.execute(() -> lease = current);
+    }
+
     /** The runs of the replicas that a renewal has found. */
     public void registered(long own, Set<Long> all) {
         thread.execute(() -> {
             permits.registered(own, all);
+            names.registered(own, all);
             removed.setReplicas(all.size());
             methods.refillAll();
         });
@@ -242,6 +262,7 @@ public final class TriggerLoop {
         thread.execute(() -> {
             dispatcher.forgetTriggers();
             permits.forget();
+            names.forget();
         });
     }
 
@@ -282,7 +303,15 @@ public final class TriggerLoop {
 
     private void drop(Delivery unsent) {
         apply(dispatcher.drop(unsent));
+        names.ended(unsent);
         methods.refill(unsent.trigger().target());
+    }
+
+    private void deferOverlap(Delivery unsent) {
+        if (dispatcher.isRunning(unsent)) {
+            results.defer(unsent.trigger(), time.now().plus(Jitter.shorten(OVERLAP_DELAY, 0.8)));
+            drop(unsent);
+        }
     }
 
     private void dispatch(List<Trigger> claimed, String parkedFor) {
@@ -312,13 +341,15 @@ public final class TriggerLoop {
     }
 
     private void apply(List<Effect> effects) {
-        Set<Long> streams = new LinkedHashSet<>();
+        List<Delivery> sent = new ArrayList<>();
         for (Effect effect : effects) {
             if (effect instanceof Effect.Send send) {
-                outboxes.add(send.delivery());
-                streams.add(send.delivery().stream());
+                if (names.acquire(send.delivery())) {
+                    sent.add(send.delivery());
+                }
             } else if (effect instanceof Effect.Finish finish) {
                 results.finish(finish.delivery(), finish.outcome());
+                names.ended(finish.delivery());
                 methods.runEnded(finish.delivery().trigger().target());
             } else if (effect instanceof Effect.Park park) {
                 // An application may connect during the write.
@@ -332,7 +363,7 @@ public final class TriggerLoop {
                 listener.throttled(throttled.target(), throttled.concurrencyKey());
             }
         }
-        streams.forEach(outboxes::flush);
+        outboxes.sendAll(sent);
         afterChange();
     }
 

@@ -72,6 +72,11 @@ final class TriggerResults {
             TriggerLog.usedUp(nameOf(trigger), outcome);
         }
         NextAttempt next = step.next();
+        if (next == null && outcome.kind() == Outcome.Kind.COMMITTED) {
+            // For a repeating job, the write changes no row either, but lets the store and the alarm expect its next
+            // due time.
+            return;
+        }
         write(
                 trigger,
                 step.isUsedUp() ? store.fail(trigger, next, now, outcome.reason()) : store.finish(trigger, next),

@@ -7,6 +7,7 @@ import dev.inlay.internal.schedule.TriggerLog;
 import dev.inlay.job.internal.delivery.Delivery;
 import dev.inlay.job.internal.delivery.Outlet;
 import dev.inlay.job.internal.delivery.Subscription;
+import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.trigger.JobKeys;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -67,15 +68,16 @@ final class EmbeddedOutlet implements Outlet {
         Trigger trigger = delivery.trigger();
         JobKey key = JobKeys.jobKey(trigger.job().getName(), trigger.job().getMetadata());
 
+        TriggerClaim claim = Objects.requireNonNull(connection).claimOf(delivery);
         bytes.addAndGet(trigger.dataBytes());
         handlers.trigger(new DueJob(key, JobMessages.data(data), JobKeys.isFailed(trigger.key())))
                 .contextWrite(context -> key.target() instanceof JobTarget.Actor
                         ? context
-                        : context.put(TriggerAttempt.class, trigger.attempt()))
+                        : context.put(TriggerAttempt.class, trigger.attempt()).put(TriggerClaim.class, claim))
                 .subscribeOn(time.detachedScheduler())
                 .map(accepted -> accepted ? Outcome.SUCCEEDED : Outcome.undelivered("the instance is stopping"))
                 .onErrorResume(error -> Mono.just(failed(key, Outcome.of(error))))
-                .subscribe(outcome -> ended(delivery, outcome));
+                .subscribe(outcome -> ended(delivery, claim.isCompleted() ? Outcome.COMMITTED : outcome));
     }
 
     private Outcome failed(JobKey key, Outcome outcome) {

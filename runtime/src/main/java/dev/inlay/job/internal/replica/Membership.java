@@ -1,5 +1,6 @@
 package dev.inlay.job.internal.replica;
 
+import dev.inlay.job.internal.delivery.ReplicaLease;
 import dev.inlay.job.internal.delivery.TriggerLoop;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.store.Replica;
@@ -7,6 +8,7 @@ import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,6 +43,8 @@ public final class Membership {
     private final Sinks.Many<List<String>> addresses = Sinks.many().replay().latest();
     private final Disposable.Swap renewals = Disposables.swap();
     private volatile @Nullable Replica self;
+    private volatile @Nullable ReplicaLease lease;
+    private volatile Duration period = PERIOD;
     private volatile Mono<Void> preparation = Mono.empty();
     private List<String> latest = List.of();
 
@@ -83,7 +87,8 @@ public final class Membership {
 
     /** @param patience how long a replica may be silent; the same for all */
     public void start(Duration patience) {
-        renewals.update(Flux.interval(Duration.ZERO, patience.dividedBy(ReplicaWatch.MAX_MISSED), time.scheduler())
+        period = patience.dividedBy(ReplicaWatch.MAX_MISSED);
+        renewals.update(Flux.interval(Duration.ZERO, period, time.scheduler())
                 .onBackpressureDrop()
                 .concatMap(tick -> renew().or(reportSilence()).onErrorResume(this::fail), 1)
                 .subscribe());
@@ -103,21 +108,27 @@ public final class Membership {
 
     private Mono<Void> renew() {
         Replica current = self;
-        return current == null ? join() : store.renew().flatMap(registered -> update(current, registered));
+        long began = time.nanoTime();
+        return current == null ? join(began) : store.renew().flatMap(registered -> update(current, registered, began));
     }
 
-    private Mono<Void> join() {
+    private Mono<Void> join(long beganNanos) {
         return store.join(id, address)
                 .flatMap(preparation::thenReturn)
                 .doOnNext(joined -> {
                     self = joined;
+                    // The renewals of the others are not in step with those of this replica.
+                    ReplicaLease next = new ReplicaLease(
+                            joined.run(), period.multipliedBy(ReplicaWatch.MAX_MISSED - 2), beganNanos, time);
+                    lease = next;
+                    triggers.joined(next);
                     LOG.info("Registered as {}", address.isEmpty() ? id : id + " with address " + address);
                     triggers.start();
                 })
                 .then(Mono.defer(this::renew));
     }
 
-    private Mono<Void> update(Replica current, List<Replica> registered) {
+    private Mono<Void> update(Replica current, List<Replica> registered, long beganNanos) {
         Optional<Replica> own =
                 registered.stream().filter(each -> each.id().equals(id)).findFirst();
         if (store.mayHaveLostWrites()) {
@@ -139,6 +150,7 @@ public final class Membership {
             replaced.run();
             return Mono.empty();
         }
+        Objects.requireNonNull(lease).renewed(beganNanos);
         triggers.registered(current.run(), registered.stream().map(Replica::run).collect(Collectors.toSet()));
         publish(registered.stream().map(Replica::address).sorted().toList());
         return Flux.fromIterable(watch.update(current, registered))
@@ -152,6 +164,7 @@ public final class Membership {
     /** As a new run, which has claimed nothing yet. */
     private Mono<Void> registerAgain() {
         triggers.forgetTriggers();
+        Objects.requireNonNull(lease).lose();
         self = null;
         return renew();
     }

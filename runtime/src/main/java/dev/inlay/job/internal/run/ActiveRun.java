@@ -1,10 +1,15 @@
 package dev.inlay.job.internal.run;
 
+import dev.inlay.internal.call.RunAbortedException;
+import dev.inlay.internal.call.RunStop;
+import dev.inlay.internal.call.RunSupervisor;
+import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.schedule.Outcome;
 import dev.inlay.internal.schedule.OutcomeException;
 import dev.inlay.internal.schedule.UndeliveredException;
 import dev.inlay.job.JobContext;
 import dev.inlay.job.JobRun;
+import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
 import dev.inlay.scheduler.DueJob;
 import dev.inlay.scheduler.JobData;
@@ -14,7 +19,6 @@ import dev.inlay.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,7 @@ public final class ActiveRun implements JobContext {
 
     private final DueJob job;
     private final @Nullable TriggerAttempt attempt;
+    private final TriggerClaim claim;
     private final String method;
     private final TimeSource time;
     private final Instant arrived;
@@ -44,15 +49,17 @@ public final class ActiveRun implements JobContext {
     private final AtomicBoolean isDecided = new AtomicBoolean();
 
     private final Sinks.Empty<Void> abandoned = Sinks.empty();
-    private final Sinks.One<Throwable> stop = Sinks.one();
+    private final Sinks.One<RunStop> stop = Sinks.one();
     private volatile @Nullable Instant started;
     private volatile JobRun.State state = JobRun.State.RUNNING;
     private volatile JobRun.@Nullable Progress progress;
     private volatile @Nullable String failure;
     private volatile boolean isCancelled;
+    private volatile @Nullable SupervisedRun supervised;
 
     /** @param attempt null if the scheduler does not send it, and so keeps no runs either */
-    ActiveRun(DueJob job, @Nullable TriggerAttempt attempt, String method, TimeSource time) {
+    ActiveRun(DueJob job, @Nullable TriggerAttempt attempt, TriggerClaim claim, String method, TimeSource time) {
+        this.claim = claim;
         this.job = job;
         this.attempt = attempt;
         this.method = method;
@@ -65,7 +72,17 @@ public final class ActiveRun implements JobContext {
         return run != null
                 ? run
                 : new ActiveRun(
-                        new DueJob(new JobKey(JobTarget.APPLICATION, ""), JobData.NONE), null, "", TimeSource.system());
+                        new DueJob(new JobKey(JobTarget.APPLICATION, ""), JobData.NONE),
+                        null,
+                        TriggerClaim.PERMANENT,
+                        "",
+                        TimeSource.system());
+    }
+
+    /** That of the job which this thread runs. */
+    public static TriggerClaim currentClaim() {
+        ActiveRun run = CURRENT.get();
+        return run == null ? TriggerClaim.PERMANENT : run.claim;
     }
 
     /** Makes this the {@linkplain #current current} run of the thread. */
@@ -92,6 +109,12 @@ public final class ActiveRun implements JobContext {
 
     @Override
     public boolean isCancelled() {
+        SupervisedRun run = supervised;
+        return isCancelled || (run != null && run.stopOrder() != null);
+    }
+
+    /** Whether somebody has cancelled the job, as opposed to the other causes of a stop. */
+    public boolean isCancelledByUser() {
         return isCancelled;
     }
 
@@ -132,9 +155,25 @@ public final class ActiveRun implements JobContext {
         return abandoned.asMono();
     }
 
-    /** Emits the reason to stop the method. */
+    /** Emits the cancellation, for a handler that is no method. */
     public Mono<Throwable> stopped() {
-        return stop.asMono();
+        return stop.asMono().map(RunStop::reason);
+    }
+
+    /** Lets a cancellation and the loss of the claim stop the method. */
+    void attach(SupervisedRun run) {
+        supervised = run;
+        RunSupervisor.stopOn(run, stop.asMono());
+        RunSupervisor.stopOn(run, claim.lost().then(Mono.fromSupplier(RunStop::lostClaim)));
+    }
+
+    /** Whether the transaction of the method has recorded its success, so that nothing can make the run fail any more. */
+    boolean isCommitted() {
+        return claim.isCompleted();
+    }
+
+    boolean hasWaitedSince(Instant limit) {
+        return !isDecided.get() && arrived.isBefore(limit);
     }
 
     /** Has no effect once the method has started. */
@@ -147,7 +186,7 @@ public final class ActiveRun implements JobContext {
     void cancel() {
         isCancelled = true;
         if (isDecided.getAndSet(true)) {
-            stop.tryEmitValue(new CancellationException("the job was cancelled"));
+            stop.tryEmitValue(RunStop.cancellation("the job was cancelled"));
         } else {
             state = JobRun.State.CANCELLED;
             started = time.now();
@@ -162,8 +201,14 @@ public final class ActiveRun implements JobContext {
                 return abandoned();
             }
             started = time.now();
-            return call.doOnSuccess(done -> state = JobRun.State.SUCCEEDED).onErrorResume(this::failed);
+            return call.doOnSuccess(done -> state = wasCutOff() ? JobRun.State.CANCELLED : JobRun.State.SUCCEEDED)
+                    .onErrorResume(this::failed);
         });
+    }
+
+    private boolean wasCutOff() {
+        SupervisedRun run = supervised;
+        return run != null && run.stopOrder() != null && !isCommitted();
     }
 
     private Mono<Void> failed(Throwable error) {
@@ -171,7 +216,14 @@ public final class ActiveRun implements JobContext {
             state = JobRun.State.CANCELLED;
             return Mono.empty();
         }
-        if (error instanceof UndeliveredException) {
+        if (error instanceof RunAbortedException aborted) {
+            state = JobRun.State.LOST;
+            started = aborted.isShutdown() ? null : started;
+            // Dapr's scheduler would count any result as an attempt. It repeats the job when the stream has ended.
+            return attempt == null && aborted.isShutdown()
+                    ? Mono.never()
+                    : Mono.error(new UndeliveredException(aborted));
+        } else if (error instanceof UndeliveredException) {
             started = null;
         } else {
             failure = FailureText.of(error);

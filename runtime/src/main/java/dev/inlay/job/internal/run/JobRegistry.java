@@ -8,6 +8,7 @@ import dev.inlay.job.internal.control.ControlCall;
 import dev.inlay.job.internal.control.HistoryLimits;
 import dev.inlay.job.internal.control.JobControl;
 import dev.inlay.job.internal.delivery.MethodOffer;
+import dev.inlay.job.internal.delivery.TriggerClaim;
 import dev.inlay.job.internal.trigger.NameTable;
 import dev.inlay.job.internal.trigger.TaskNames;
 import dev.inlay.job.internal.trigger.TriggerAttempt;
@@ -54,7 +55,8 @@ public final class JobRegistry {
     private volatile @Nullable HistoryLimits history;
     private volatile @Nullable RunReporter reporter;
     private volatile boolean isStopped;
-    private volatile boolean isClosed;
+    private volatile boolean isShuttingDown;
+    private volatile boolean competes;
     private @Nullable Instant firstStart;
 
     public JobRegistry(JobScheduler scheduler, TimeSource time) {
@@ -167,10 +169,14 @@ public final class JobRegistry {
 
     /** Keeps a run for the duration of its work. */
     public Mono<Void> track(
-            DueJob job, @Nullable TriggerAttempt attempt, String method, Function<ActiveRun, Mono<Void>> work) {
+            DueJob job,
+            @Nullable TriggerAttempt attempt,
+            TriggerClaim claim,
+            String method,
+            Function<ActiveRun, Mono<Void>> work) {
         RunReporter runs = reporter();
         return Mono.using(
-                () -> runs.add(new ActiveRun(job, attempt, method, time)),
+                () -> runs.add(new ActiveRun(job, attempt, claim, method, time)),
                 run -> {
                     if (isStopped && attempt != null) {
                         run.handBack();
@@ -213,6 +219,11 @@ public final class JobRegistry {
         if (!methods.isEmpty()) {
             // Lets it look up the name of the host before the first run.
             reporter();
+            MethodOffer.Receiver receiver = scheduler.extension(MethodOffer.Receiver.class);
+            competes = receiver != null && receiver.competesForJobs();
+            if (competes) {
+                methods.values().forEach(method -> method.definition().invoker().onCapacityChange(this::offer));
+            }
             offer();
         }
     }
@@ -225,7 +236,7 @@ public final class JobRegistry {
         MethodOffer.Receiver receiver = scheduler.extension(MethodOffer.Receiver.class);
         if (receiver != null) {
             receiver.offer(methods.values().stream()
-                    .map(method -> method.offer(uptime))
+                    .map(method -> method.offer(uptime, competes))
                     .toList());
         }
         methods.values().stream()
@@ -252,15 +263,21 @@ public final class JobRegistry {
     }
 
     public Mono<Void> close() {
-        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(() -> {
-            isClosed = true;
-            nextOffer.dispose();
-        });
+        return withReporter(runs -> Mono.fromRunnable(runs::close)).doFirst(nextOffer::dispose);
     }
 
-    /** Whether the grace period of a shutdown is over. */
-    public boolean isClosed() {
-        return isClosed;
+    public void beginShutdown() {
+        isShuttingDown = true;
+    }
+
+    public boolean isShuttingDown() {
+        return isShuttingDown;
+    }
+
+    /** How many triggers of a method may stay in this instance for long. */
+    int roomFor(String method) {
+        MethodRunner runner = methods.get(method);
+        return competes && runner != null ? runner.definition().invoker().currentCapacity() : Integer.MAX_VALUE;
     }
 
     /** The names of the jobs that a method handles, without its patterns. */

@@ -2,6 +2,7 @@ package dev.inlay.job.internal.run;
 
 import dev.inlay.app.JobMessages;
 import dev.inlay.internal.call.Invocation;
+import dev.inlay.internal.call.MethodInvoker;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.internal.schedule.Outcome;
@@ -13,7 +14,10 @@ import dev.inlay.job.internal.delivery.MethodOffer;
 import dev.inlay.scheduler.JobData;
 import dev.inlay.scheduler.JobSchedulerException;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** Takes the triggers of one job method through its rate limit and its admission, calls it, and decides on retries. Thread-safe. */
 public final class MethodRunner {
@@ -43,6 +48,9 @@ public final class MethodRunner {
     /** A scheduler that has lost its connection to this instance no longer counts the runs that go on here. */
     private final @Nullable Limiter running;
 
+    /** Of the runs in progress, by the names of their jobs. */
+    private final Map<String, Sinks.Empty<Void>> ends = new ConcurrentHashMap<>();
+
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     MethodRunner(JobDefinition definition, JobRegistry registry, TimeSource time) {
@@ -62,10 +70,12 @@ public final class MethodRunner {
         return definition;
     }
 
-    MethodOffer offer(Duration uptime) {
+    /** @param competes see {@link MethodOffer.Receiver#competesForJobs} */
+    MethodOffer offer(Duration uptime, boolean competes) {
+        MethodInvoker invoker = definition.invoker();
         Duration delay = definition.runsAfter();
         int capacity = delay != null && delay.compareTo(uptime) <= 0
-                ? definition.invoker().capacity()
+                ? (competes ? invoker.currentCapacity() : invoker.capacity())
                 : 0;
         return new MethodOffer(
                 definition.name(),
@@ -88,7 +98,7 @@ public final class MethodRunner {
         if (trigger == null) {
             warnOfOtherScheduler();
             // Dapr's scheduler would count a trigger that is handed back as a failed attempt.
-            return admit(call);
+            return afterEarlierRun(run, admit(call));
         }
         Mono<Void> check = checkAfterWait(
                 new TriggerRef(definition.name(), run.name(), trigger, run.job().isRetry()));
@@ -98,7 +108,24 @@ public final class MethodRunner {
                 .onErrorMap(JobSchedulerException.class, UndeliveredException::new)
                 .flatMap(may -> may ? attempt : Mono.empty()));
         return Mono.firstWithSignal(
-                run.abandoned(), (rate == null ? admitted.apply(Mono.just(true)) : rate.pass(admitted)).then());
+                run.abandoned(),
+                afterEarlierRun(run, (rate == null ? admitted.apply(Mono.just(true)) : rate.pass(admitted)).then()));
+    }
+
+    /** The scheduler keeps the runs of a job apart, but it no longer knows one that has lost its claim and has not reacted to that yet. */
+    private Mono<Void> afterEarlierRun(ActiveRun run, Mono<Void> work) {
+        return Mono.defer(() -> {
+            Sinks.Empty<Void> own = Sinks.empty();
+            Sinks.Empty<Void> earlier = ends.putIfAbsent(run.name(), own);
+            if (earlier != null) {
+                return Handoff.fromCaller(earlier.asMono(), time.detachedScheduler())
+                        .then(afterEarlierRun(run, work));
+            }
+            return Mono.using(() -> own, same -> work, same -> {
+                ends.remove(run.name());
+                own.tryEmitEmpty();
+            });
+        });
     }
 
     private <T> Mono<T> admit(Mono<T> work) {
@@ -133,11 +160,17 @@ public final class MethodRunner {
                 mayBeRepeat,
                 DataTypes.contextOf(data.type()),
                 definition.policy().timeout(),
-                run.stopped(),
+                run::attach,
                 run::enter);
         return definition
                 .invoker()
-                .invoke(invocation, definition.arguments().apply(run.name(), JobMessages.body(data)));
+                .invoke(invocation, definition.arguments().apply(run.name(), JobMessages.body(data)))
+                .onErrorResume(
+                        failure -> run.isCommitted(),
+                        failure -> Mono.fromRunnable(() -> LOG.error(
+                                "The job '{}' has failed after its transaction had committed, so it is not repeated",
+                                run.name(),
+                                failure)));
     }
 
     private Throwable withRetry(ActiveRun run, Throwable failure) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +122,18 @@ final class RunReporter {
         }
     }
 
+    /** Triggers were claimed ahead for short runs, or before the pool got busy. Another instance may be able to start them. */
+    private void handBackExcess() {
+        Instant limit = time.now().minusNanos(INTERVAL_NANOS);
+        active.stream().collect(Collectors.groupingBy(ActiveRun::method)).forEach((method, runs) -> runs.stream()
+                .filter(run -> run.hasWaitedSince(limit))
+                .sorted(Comparator.comparing(ActiveRun::dueTime).reversed())
+                .limit(Math.max(0, runs.size() - registry.roomFor(method)))
+                .forEach(ActiveRun::handBack));
+    }
+
     private void ring() {
+        handBackExcess();
         if (!isReporting.getAndSet(true)) {
             report().doOnTerminate(() -> {
                         isReporting.set(false);

@@ -48,6 +48,7 @@ final class ClaimStatements {
     private final String park;
     private final String count;
     private final String backlog;
+    private final String inQueue;
     private final String end;
     private final String reschedule;
 
@@ -69,7 +70,7 @@ final class ClaimStatements {
         this.floors = floors;
         String jobs = scope.jobs();
         JobDialect dialect = rows.dialect();
-        String inQueue = JobRows.ifInQueue(dialect);
+        this.inQueue = JobRows.ifInQueue(dialect);
         String inBatch = " in (?" + ", ?".repeat(LOAD_BATCH - 1) + ")";
         this.nextDue = "select due_at from " + dialect.byQueue()
                 + " where queue = ? and due_at between ? and ? order by due_at limit 1";
@@ -82,9 +83,16 @@ final class ClaimStatements {
         this.backlog = "select count(*), min(due_at) from (select due_at from " + dialect.byQueue()
                 + " where queue = ? and due_at >= ? order by due_at limit ?) oldest";
         this.park = "update " + jobs + " set queue = ?" + inQueue;
-        this.end = "delete from " + jobs + inQueue;
-        this.reschedule =
-                "update " + jobs + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?" + inQueue;
+        this.end = end(jobs);
+        this.reschedule = reschedule(jobs);
+    }
+
+    private String end(String table) {
+        return "delete from " + table + inQueue;
+    }
+
+    private String reschedule(String table) {
+        return "update " + table + " set queue = ?, due_at = ?, tick_at = ?, triggered = ?, failures = ?" + inQueue;
     }
 
     JobStore.Claimed claimDue(Session session, Instant now, int limit) throws SQLException {
@@ -246,18 +254,25 @@ final class ClaimStatements {
 
     /** @param next null deletes the job */
     Update finish(Trigger trigger, @Nullable NextAttempt next) {
-        if (next == null) {
-            return new Update(end, () -> rows.inQueue(trigger, replicas.ownQueue()));
-        }
-        return new Update(
-                reschedule,
-                () -> rows.inQueue(
+        return new Update(next == null ? end : reschedule, () -> finishParameters(replicas.ownQueue(), trigger, next));
+    }
+
+    /** The same for a connection of the application, which knows the table by this name. */
+    Update finishIn(String table, String queue, Trigger trigger, @Nullable NextAttempt next) {
+        return new Update(next == null ? end(table) : reschedule(table), () -> rows.dialect()
+                .forApplication(finishParameters(queue, trigger, next)));
+    }
+
+    private Object[] finishParameters(String queue, Trigger trigger, @Nullable NextAttempt next) {
+        return next == null
+                ? rows.inQueue(trigger, queue)
+                : rows.inQueue(
                         trigger,
-                        replicas.ownQueue(),
+                        queue,
                         scope.stored(JobRows.SCHEDULED),
                         Micros.of(next.at()),
                         Micros.of(next.progress().due()),
                         next.progress().triggered(),
-                        next.progress().failures()));
+                        next.progress().failures());
     }
 }

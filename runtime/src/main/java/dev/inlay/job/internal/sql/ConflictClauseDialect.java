@@ -124,6 +124,16 @@ final class ConflictClauseDialect implements JobDialect {
     }
 
     @Override
+    public long moveUnlocked(Session session, String queue, String newQueue) throws SQLException {
+        String keys = "(select job_key from " + jobs + " where queue = ?" + skipLocked + ")";
+        return session.update(
+                "update " + jobs + " set queue = ? where job_key "
+                        + (scope.isShared() ? "= any(array" + keys + ")" : "in " + keys),
+                newQueue,
+                queue);
+    }
+
+    @Override
     public void evict(Session session, Object... parameters) throws SQLException {
         session.update(
                 "delete from " + scope.replicas() + " where id in (select id from " + scope.replicas()

@@ -53,6 +53,14 @@ interface JobDialect {
     /** Moves the oldest jobs of a queue that nobody has locked, if the replica is registered, and returns their {@link JobRows#TRIGGER}. */
     <T> List<T> claim(Session session, Function<Row, T> read, Claim claim) throws SQLException;
 
+    /** Moves the jobs of a queue that nobody has locked. Only in a transaction. */
+    long moveUnlocked(Session session, String queue, String newQueue) throws SQLException;
+
+    /** The parameters of a statement for a connection of the application. */
+    default Object[] forApplication(Object[] parameters) {
+        return parameters;
+    }
+
     /** Deletes a replica with this id, run and number of renewals, unless its row is locked. */
     void evict(Session session, Object... parameters) throws SQLException;
 

@@ -123,6 +123,13 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
     }
 
     @Override
+    public long moveUnlocked(Session session, String queue, String newQueue) throws SQLException {
+        List<Object> keys = session.query(
+                "select job_key from " + byQueue() + " where queue = ?" + SKIP_LOCKED, MySqlJobDialect::text, queue);
+        return inChunks(keys, some -> update(session, "queue = ? where true", List.of(newQueue), some));
+    }
+
+    @Override
     public void evict(Session session, Object... parameters) throws SQLException {
         String row = " from " + scope.replicas() + " where id = ? and run = ? and renewals = ?";
         session.transaction(open -> open.query("select 1" + row + SKIP_LOCKED, found -> true, parameters)
@@ -227,13 +234,17 @@ record MySqlJobDialect(JobScope scope) implements JobDialect {
 
     /** Texts are sent as bytes, because the application's connection may have another character set. */
     @Override
+    public Object[] forApplication(Object[] parameters) {
+        return Arrays.stream(parameters)
+                .map(value -> value instanceof String text ? text.getBytes(UTF_8) : value)
+                .toArray();
+    }
+
+    @Override
     public Update insertTasks(String table, List<Object[]> rows) {
         return new Update(
                 JobRows.insertInto(table) + " values "
                         + String.join(", ", Collections.nCopies(rows.size(), JobRows.TASK_VALUES)),
-                () -> rows.stream()
-                        .flatMap(Arrays::stream)
-                        .map(value -> value instanceof String text ? text.getBytes(UTF_8) : value)
-                        .toArray());
+                () -> forApplication(rows.stream().flatMap(Arrays::stream).toArray()));
     }
 }

@@ -25,7 +25,6 @@ final class ReplicaTable {
     private final String renew;
     private final String all;
     private final String leave;
-    private final String returnJobs;
 
     private volatile Replica self = new Replica("", 0, "", 0);
 
@@ -43,7 +42,6 @@ final class ReplicaTable {
         this.renew = "update " + table + " set renewals = renewals + 1 where id = ? and run = ?";
         this.all = "select id, run, address, renewals from " + table + " where id >= ? and id < ? order by id";
         this.leave = "delete from " + table + " where id = ? and run = ?";
-        this.returnJobs = "update " + dialect.byQueue() + " set queue = ? where queue = ?";
     }
 
     /**
@@ -108,13 +106,18 @@ final class ReplicaTable {
     private Snapshot returnAbandoned(Session session) throws SQLException {
         Snapshot found = snapshot(session);
         for (String queue : found.abandoned()) {
-            returnJobs(queue).execute(session);
+            returnJobs(session, queue);
         }
         return found;
     }
 
-    Update returnJobs(String abandoned) {
-        return new Update(returnJobs, () -> new Object[] {scope.stored(JobRows.SCHEDULED), scope.stored(abandoned)});
+    /** A suspended instance may hold the row of a job that it is completing. A later renewal finds that job, if it is still there. */
+    long returnJobs(Session session, String abandoned) throws SQLException {
+        return dialect.moveUnlocked(session, scope.stored(abandoned), scope.stored(JobRows.SCHEDULED));
+    }
+
+    List<Replica> registered(Session session) throws SQLException {
+        return session.query(all, this::replica, scope.stored(""), scope.stored(scope.afterAllKeys()));
     }
 
     List<String> claimedQueues(Session session) throws SQLException {
@@ -130,8 +133,7 @@ final class ReplicaTable {
         String server = dialect.writableServer(session);
         // In this order: a replica that registers and claims jobs between the two statements keeps them.
         List<String> abandoned = new ArrayList<>(Objects.requireNonNull(claimedQueues.run(session)));
-        List<Replica> registered =
-                session.query(all, this::replica, scope.stored(""), scope.stored(scope.afterAllKeys()));
+        List<Replica> registered = registered(session);
         registered.forEach(replica -> abandoned.remove(queueOf(replica)));
         return new Snapshot(server, registered, abandoned);
     }

@@ -6,6 +6,7 @@ import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
 import dev.inlay.internal.sql.Database;
 import dev.inlay.internal.sql.Work;
+import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.sql.ReplicaTable.Snapshot;
 import dev.inlay.job.internal.store.DocumentStore;
 import dev.inlay.job.internal.store.FailedJobs;
@@ -56,6 +57,7 @@ public class SqlJobStore implements JobStore {
     private final FailedTriggerStore failed;
     private final StagedTasks staged;
     private final TaskInserts inserts;
+    private final TableAccess results;
     private final QueueFloors floors = new QueueFloors();
     private final QueueSurvey survey;
 
@@ -94,7 +96,9 @@ public class SqlJobStore implements JobStore {
         this.failedRows = new FailedRows(scope);
         this.failed = new SqlFailedTriggers(failedRows, writes, reads);
         this.staged = new StagedTasks(scope, writes, floors);
-        this.inserts = new TaskInserts(scope, reads, staged, floors);
+        TableAccess access = new TableAccess(scope, reads);
+        this.inserts = new TaskInserts(scope, access, staged, floors);
+        this.results = access.forResults();
     }
 
     /** Only for a shared database. */
@@ -141,6 +145,23 @@ public class SqlJobStore implements JobStore {
     }
 
     @Override
+    public Mono<Boolean> isRegistered(long run) {
+        return reads.read(session -> replicas.registered(session).stream().anyMatch(each -> each.run() == run));
+    }
+
+    @Override
+    public Mono<Boolean> finishIn(TaskTable.Caller transaction, long run, Trigger trigger, @Nullable NextAttempt next) {
+        return results.nameFor(transaction)
+                .flatMap(table -> {
+                    Update finish = claims.finishIn(table, QueueNames.CLAIMED + run, trigger, next);
+                    return transaction
+                            .statements()
+                            .update(finish.sql(), finish.parameters().get());
+                })
+                .map(changed -> changed > 0);
+    }
+
+    @Override
     public Mono<Void> expel(Replica replica) {
         return withoutWaiting(session -> replicas.evict(session, replica))
                 .doOnNext(this::returnLater)
@@ -161,7 +182,10 @@ public class SqlJobStore implements JobStore {
     private void returnLater(Snapshot found) {
         for (String queue : found.abandoned()) {
             if (returning.add(queue)) {
-                floors.lowerAfter(writes.update(replicas.returnJobs(queue)), JobRows.SCHEDULED, QueueFloors.NONE)
+                floors.lowerAfter(
+                                writes.transaction(session -> replicas.returnJobs(session, queue)),
+                                JobRows.SCHEDULED,
+                                QueueFloors.NONE)
                         .doOnTerminate(() -> returning.remove(queue))
                         .subscribe(null, error -> LOG.debug("The jobs of a replica cannot be returned", error));
             }

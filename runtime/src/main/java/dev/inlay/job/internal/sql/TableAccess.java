@@ -9,11 +9,12 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * Finds out whether a connection of the application can insert into the table of jobs, with a query that succeeds in any database. The
+ * Finds out whether a connection of the application can write to the table of jobs, with a query that succeeds in any database. The
  * answer lasts as long as the connection: that keeps its database, and the name with the schema ignores the search path. Thread-safe.
  */
 final class TableAccess {
@@ -32,10 +33,16 @@ final class TableAccess {
     private static final String IN_MYSQL =
             "select 0, 0, coalesce(concat('`', replace(database(), '`', '``'), '`.', ?), ''), " + MySqlProbes.SERVER;
 
+    /** At the level serializable, the results of different jobs would conflict, because the planner may scan the table. */
+    private static final String FOR_RESULTS =
+            " and has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'update')"
+                    + " and has_table_privilege(c.oid, 'delete') and current_setting('transaction_isolation') <> 'serializable'";
+
     private final JobScope scope;
+    private final String condition;
     private final Mono<Place> own;
     private final Map<Object, Optional<String>> names = Collections.synchronizedMap(new WeakHashMap<>());
-    private volatile @Nullable Place known;
+    private final AtomicReference<@Nullable Place> known;
 
     /** @param server when the server has started, because its copies have the same ids */
     private record Place(long table, long database, String name, String server) {
@@ -51,13 +58,27 @@ final class TableAccess {
 
     TableAccess(JobScope scope, JobReader reads) {
         this.scope = scope;
+        this.condition = "";
+        this.known = new AtomicReference<>();
         String query = scope.product() == SqlProduct.MYSQL ? IN_MYSQL : IN_POSTGRES + " to_regclass(?)";
         this.own = reads.<Place>read(session -> session.queryFirst(query, Place::of, scope.jobs()));
     }
 
+    private TableAccess(TableAccess other, String condition) {
+        this.scope = other.scope;
+        this.condition = condition;
+        this.known = other.known;
+        this.own = other.own;
+    }
+
+    /** The same for transactions that change and delete jobs, instead of inserting them. */
+    TableAccess forResults() {
+        return new TableAccess(this, FOR_RESULTS);
+    }
+
     /** Behind a pooler, the first transactions could take all connections while each waits for this one. */
     Mono<Void> prepare() {
-        return own.doOnNext(place -> known = place).then();
+        return own.doOnNext(known::set).then();
     }
 
     /** The name of the table for the caller's statements; empty if they do not reach it. */
@@ -70,8 +91,8 @@ final class TableAccess {
     }
 
     private Mono<String> lookUp(TaskTable.Caller caller) {
-        Mono<Place> current = caller.await(own).doOnNext(place -> known = place);
-        return Mono.justOrEmpty(known)
+        Mono<Place> current = caller.await(own).doOnNext(known::set);
+        return Mono.justOrEmpty(known.get())
                 .switchIfEmpty(current)
                 .flatMap(store -> placeOf(caller.statements(), store)
                         // The server may have restarted or failed over since the store was asked.
@@ -82,6 +103,6 @@ final class TableAccess {
     private Mono<Place> placeOf(Sql caller, Place store) {
         return scope.product() == SqlProduct.MYSQL
                 ? caller.queryFirst(IN_MYSQL, Place::of, scope.jobs())
-                : caller.queryFirst(IN_POSTGRES + " ?::bigint::oid", Place::of, store.table());
+                : caller.queryFirst(IN_POSTGRES + " ?::bigint::oid" + condition, Place::of, store.table());
     }
 }

@@ -39,10 +39,10 @@ public final class TaskInserts {
 
     private record Destination(String queue, boolean isStaged) {}
 
-    TaskInserts(JobScope scope, JobReader reads, StagedTasks staged, QueueFloors floors) {
+    TaskInserts(JobScope scope, TableAccess access, StagedTasks staged, QueueFloors floors) {
         this.scope = scope;
         this.dialect = scope.dialect();
-        this.access = new TableAccess(scope, reads);
+        this.access = access;
         this.staged = staged;
         this.floors = floors;
     }

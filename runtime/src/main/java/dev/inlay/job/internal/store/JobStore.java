@@ -3,6 +3,7 @@ package dev.inlay.job.internal.store;
 import com.google.protobuf.Any;
 import dev.inlay.internal.schedule.NextAttempt;
 import dev.inlay.internal.schedule.Retention;
+import dev.inlay.job.internal.TaskTable;
 import dev.inlay.job.internal.trigger.Trigger;
 import dev.inlay.protocol.internal.scheduler.NamedJob;
 import java.time.Instant;
@@ -49,6 +50,20 @@ public interface JobStore {
      * @return all replicas in the order of their ids; without this one if it has been expelled
      */
     Mono<List<Replica>> renew();
+
+    /** Whether a run of a replica is registered now. One that is not will never be again. */
+    Mono<Boolean> isRegistered(long run);
+
+    /**
+     * Records the end of a trigger, as {@link #finish} does, in a transaction of the application. Empty if that cannot reach the store.
+     *
+     * @param run the one that has claimed the trigger
+     * @return false if that run does not have the trigger any more
+     */
+    default Mono<Boolean> finishIn(
+            TaskTable.Caller transaction, long run, Trigger trigger, @Nullable NextAttempt next) {
+        return Mono.empty();
+    }
 
     /**
      * Whether the latest renewal has found that the database failed over or restarted since the renewal or join before it. The

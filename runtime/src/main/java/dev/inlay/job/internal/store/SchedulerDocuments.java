@@ -38,6 +38,9 @@ public final class SchedulerDocuments {
 
     public static final List<String> PREFIXES = List.of(PAUSED, PERMITS, RATE, SEEN, RUNNING, CANCELLED, RUNS);
 
+    /** The jobs that a replica is running. The number of its run follows, instead of a target. */
+    public static final String NAMES = "names/";
+
     /** Documents of version 1 do not name it. */
     private static final int VERSION = 1;
 

@@ -1,7 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.delivery.Backoff;
-import dev.inlay.time.Durations;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.Activity;
 import dev.inlay.workflow.ActivityOptions;
@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A method of a type with {@link Activities}.
@@ -32,14 +34,19 @@ record ActivityMethod(
         @Nullable Duration timeout,
         @Nullable Duration heartbeatTimeout) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ActivityMethod.class);
+
+    /** Timers count nanoseconds in a long. */
+    private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
+
     /** By {@link Signature#keyOf}. */
-    static Map<String, ActivityMethod> allOf(Class<?> declaration) {
+    static Map<String, ActivityMethod> allOf(Class<?> declaration, AnnotationReader reader) {
         Activities activities = Objects.requireNonNull(declaration.getAnnotation(Activities.class));
         Catalog.checkAllowsProxy(declaration);
         Map<String, ActivityMethod> all = new HashMap<>();
         for (Method method : declaration.getMethods()) {
             if (!method.isSynthetic() && !Modifier.isStatic(method.getModifiers()) && !isOfObject(method)) {
-                all.put(Signature.keyOf(method), of(declaration, activities, method));
+                all.put(Signature.keyOf(method), of(declaration, activities, method, reader));
             }
         }
         for (Method method : declaration.getDeclaredMethods()) {
@@ -60,7 +67,7 @@ record ActivityMethod(
 
     /** For the activities of Inlay itself. */
     static ActivityMethod named(Class<?> declaration, String method) {
-        return allOf(declaration).values().stream()
+        return allOf(declaration, AnnotationReader.PLAIN).values().stream()
                 .filter(each -> each.signature().method().getName().equals(method))
                 .findFirst()
                 .orElseThrow();
@@ -72,37 +79,64 @@ record ActivityMethod(
                         && Arrays.equals(each.getParameterTypes(), method.getParameterTypes()));
     }
 
-    private static ActivityMethod of(Class<?> declaration, Activities activities, Method method) {
-        Activity settings = Objects.requireNonNullElseGet(method.getAnnotation(Activity.class), Defaults::annotation);
+    /** An inherited annotation neither renames the activity nor stops the start: histories have the name, and the program runs without it. */
+    private static ActivityMethod of(
+            Class<?> declaration, Activities activities, Method method, AnnotationReader reader) {
+        Activity own = method.getAnnotation(Activity.class);
+        Activity settings = own != null
+                ? own
+                : Objects.requireNonNullElseGet(reader.find(declaration, method, Activity.class), Defaults::annotation);
         String prefix = activities.value().isEmpty() ? declaration.getSimpleName() : activities.value();
+        String name = own == null || own.value().isEmpty() ? prefix + "." + method.getName() : own.value();
+        if (!settings.value().isEmpty() && !settings.value().equals(name)) {
+            LOG.warn(
+                    "The activity {} does not inherit the name '{}' (cure: remove that name, or put @Activity on the method of {})",
+                    name,
+                    settings.value(),
+                    declaration.getSimpleName());
+        }
         Signature signature = Signature.of(declaration, method);
         try {
-            if (settings.attempts() < 1) {
-                throw new IllegalArgumentException("attempts is " + settings.attempts() + " (expected: at least 1)");
-            }
-            Duration first = duration("backoff", settings.backoff());
-            Duration longest = duration("maxBackoff", settings.maxBackoff());
-            return new ActivityMethod(
-                    settings.value().isEmpty() ? prefix + "." + method.getName() : settings.value(),
-                    activities.appId(),
-                    signature,
-                    settings.attempts(),
-                    new Backoff(first, first.compareTo(longest) > 0 ? first : longest, 2),
-                    List.of(settings.noRetryFor()),
-                    settings.timeout().isEmpty() ? null : duration("timeout", settings.timeout()),
-                    settings.heartbeatTimeout().isEmpty()
-                            ? null
-                            : duration("heartbeatTimeout", settings.heartbeatTimeout()));
+            return read(name, activities.appId(), signature, settings, reader);
         } catch (IllegalArgumentException e) {
-            throw new InvalidWorkflowException(
-                    declaration, "in @Activity of its method " + method.getName() + ", " + e.getMessage());
+            if (own != null) {
+                throw new InvalidWorkflowException(
+                        declaration, "in @Activity of its method " + method.getName() + ", " + e.getMessage());
+            }
+            LOG.warn("The activity {} ignores the @Activity that it inherits, because {}", name, e.getMessage());
+            return read(name, activities.appId(), signature, Defaults.annotation(), reader);
         }
     }
 
-    static Duration duration(String attribute, String text) {
-        Duration duration = Durations.parse(text);
-        if (duration.toMillis() < 1) {
+    private static ActivityMethod read(
+            String name, String appId, Signature signature, Activity settings, AnnotationReader reader) {
+        if (settings.attempts() < 1) {
+            throw new IllegalArgumentException("attempts is " + settings.attempts() + " (expected: at least 1)");
+        }
+        Duration first = duration("backoff", reader.resolve(settings.backoff()));
+        Duration longest = duration("maxBackoff", reader.resolve(settings.maxBackoff()));
+        return new ActivityMethod(
+                name,
+                appId,
+                signature,
+                settings.attempts(),
+                new Backoff(first, first.compareTo(longest) > 0 ? first : longest, 2),
+                List.of(settings.noRetryFor()),
+                optionalDuration("timeout", reader.resolve(settings.timeout())),
+                optionalDuration("heartbeatTimeout", reader.resolve(settings.heartbeatTimeout())));
+    }
+
+    /** Null for an empty text. */
+    static @Nullable Duration optionalDuration(String attribute, String text) {
+        return text.isEmpty() ? null : duration(attribute, text);
+    }
+
+    private static Duration duration(String attribute, String text) {
+        Duration duration = AnnotationReader.parse(attribute, text);
+        if (duration.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException(attribute + " is '" + text + "' (expected: at least 1ms)");
+        } else if (duration.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException(attribute + " is '" + text + "' (expected: at most 292 years)");
         }
         return duration;
     }

@@ -6,7 +6,11 @@ import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.BackgroundMethod;
-import dev.inlay.internal.kotlin.Coroutines;
+import dev.inlay.internal.call.ReturnStyle;
+import dev.inlay.internal.call.RunAbortedException;
+import dev.inlay.internal.call.RunSupervisor;
+import dev.inlay.internal.call.StopCause;
+import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.message.MessageHeaders;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.TaskFailureDetails;
@@ -19,6 +23,7 @@ import dev.inlay.time.internal.InterruptibleCall;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.WorkflowFailure;
 import dev.inlay.workflow.internal.Activity;
+import dev.inlay.workflow.internal.NoWorkerException;
 import dev.inlay.workflow.internal.WorkflowBlock;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -28,9 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +60,10 @@ final class ActivityRunner {
     private final Scheduler threads;
     private final StopPolicy stops;
     private final SideStore progress;
+
+    /** For the activities that are no background methods of an application. */
+    private final RunSupervisor ownSupervisor;
+
     private volatile boolean isClosed;
 
     private record Target(
@@ -68,22 +76,24 @@ final class ActivityRunner {
      * @param threads for methods that may block
      * @throws InvalidWorkflowException if a bean cannot be used
      */
-    ActivityRunner(List<ActivityBean> beans, Scheduler threads, StopPolicy stops, BlockContext context, Values values) {
+    ActivityRunner(
+            List<ActivityBean> beans, Scheduler threads, StopPolicy stops, BlockContext context, Catalog catalog) {
         this.stops = stops;
         this.context = context;
-        this.values = values;
+        this.values = catalog.codec();
+        this.ownSupervisor = new RunSupervisor(context.time());
         this.time = context.time();
         this.threads = threads;
         this.progress = SideStore.of(context, "progress", PROGRESS_TTL);
-        beans.forEach(bean -> ActivityMethod.allOf(bean.declaration()).values().forEach(method -> add(bean, method)));
+        beans.forEach(bean -> catalog.activitiesOf(bean.declaration()).values().forEach(method -> add(bean, method)));
     }
 
     private void add(ActivityBean bean, ActivityMethod method) {
         Method declared = method.signature().method();
         ExactlyOnce transactions = bean.transactions().apply(declared);
-        Signature.Style style = method.signature().style();
+        ReturnStyle style = method.signature().style();
         if (transactions != null
-                && (style == Signature.Style.FUTURE || transactions.blocks() != (style == Signature.Style.PLAIN))) {
+                && (style == ReturnStyle.STAGE || transactions.blocks() != (style == ReturnStyle.VALUE))) {
             throw new InvalidWorkflowException(
                     bean.declaration(),
                     "the work of its method " + declared.getName()
@@ -112,8 +122,9 @@ final class ActivityRunner {
         Attempt attempt = new Attempt(
                 activity,
                 target.method(),
-                new AttemptCode(activity, stops, time),
-                () -> isClosed,
+                new SupervisedRun(
+                        target.background() == null ? name : target.background().name()),
+                stops,
                 progress,
                 values,
                 time);
@@ -124,10 +135,22 @@ final class ActivityRunner {
                                 : ActivityResponse.newBuilder().setResult(StringValue.of(json)))
                         .build())
                 // What fails because the application has stopped is no attempt, and is left to another instance.
-                .onErrorResume(error -> !isClosed, error -> Mono.just(failed(target, attempt, Failures.unwrap(error))))
+                .onErrorMap(RunAbortedException.class, aborted -> left(attempt, name, aborted))
+                .onErrorResume(
+                        error -> !isClosed && !(error instanceof NoWorkerException),
+                        error -> Mono.just(failed(target, attempt, Failures.unwrap(error))))
                 .contextWrite(outer ->
                         CallerContext.withMdc(outer, Map.of("workflowId", activity.instanceId(), "activity", name)));
         return time.track(() -> "the activity '" + name + "'", response);
+    }
+
+    private static NoWorkerException left(Attempt attempt, String name, RunAbortedException aborted) {
+        LOG.info(
+                "The activity '{}' of the workflow '{}' will be repeated, because {}",
+                name,
+                attempt.workflowId(),
+                aborted.getMessage());
+        return new NoWorkerException();
     }
 
     void close() {
@@ -166,30 +189,27 @@ final class ActivityRunner {
     }
 
     private Mono<String> attempt(Activity activity, Target target, Attempt attempt) {
-        Mono<String> code = code(activity, target, attempt);
+        Mono<String> result = call(activity, target, attempt);
         ExactlyOnce transactions = target.transactions();
-        Signature.Style style = target.method().signature().style();
         if (transactions == null) {
-            return attempt.supervise(style == Signature.Style.PLAIN ? onThread(target, code) : reactive(code));
+            return result;
         }
-        UnaryOperator<Mono<String>> placed = transactions.blocks() ? work -> onThread(null, work) : this::reactive;
-        int taskId = activity.task().getEventId();
+        Mono<String> abandon =
+                transactions.abandon(attempt.idempotencyKey(), activity.task().getEventId());
         // The attempt may have committed, or still commit, after a timeout or a lost connection. Until that is known,
         // it has no outcome.
-        Mono<String> committed = placed.apply(transactions.abandon(attempt.idempotencyKey(), taskId))
+        Mono<String> committed = (transactions.blocks()
+                        ? onThread(abandon)
+                        : leavingThread(ApplicationCode.run(abandon)))
                 .retryWhen(Retry.backoff(Long.MAX_VALUE, Duration.ofMillis(200))
                         .maxBackoff(Duration.ofSeconds(10))
                         .scheduler(time.scheduler())
                         .filter(error -> !isClosed)
                         .doBeforeRetry(retry -> logUnknownOutcome(attempt, target, retry)));
-        // A method that has caught its interrupt may return with half of its work.
-        Mono<String> whole =
-                code.flatMap(result -> attempt.isOver() ? Mono.error(AttemptCode::over) : Mono.just(result));
-        Mono<String> transactional = transactions.blocks()
-                ? onThread(target, whole)
-                : reactive(transactions.run(
-                        attempt.idempotencyKey(), taskId, attempt.timeout(), ApplicationCode.run(whole)));
-        return attempt.supervise(transactional).onErrorResume(failure -> committed.switchIfEmpty(Mono.error(failure)));
+        // An aborted attempt is repeated under its own task id, which must still be able to commit.
+        return result.onErrorResume(
+                failure -> !(failure instanceof RunAbortedException),
+                failure -> committed.switchIfEmpty(Mono.error(failure)));
     }
 
     private static void logUnknownOutcome(Attempt attempt, Target target, Retry.RetrySignal retry) {
@@ -202,27 +222,45 @@ final class ActivityRunner {
         }
     }
 
-    /** Runs on the thread of its subscriber. Returns JSON, before the commit, so that a result that cannot be stored is a rollback. */
-    private Mono<String> code(Activity activity, Target target, Attempt attempt) {
+    /** Returns JSON. In a transaction, that is written before the commit, so that a result that cannot be stored is a rollback. */
+    private Mono<String> call(Activity activity, Target target, Attempt attempt) {
         String input = activity.task().getTaskScheduled().getInput().getValue();
         JsonCodec writer = values.to(activity.task().getRouter().getSourceAppID());
         Signature signature = target.method().signature();
-        Mono<Object> result = Mono.defer(() -> {
-            Object bean = target.owner().bean();
-            @Nullable Object[] arguments = signature.readArguments(input, values);
-            Callable<@Nullable Object> call = () -> attempt.invoke(bean, arguments);
-            Mono<Object> returned = Mono.fromCallable(call);
-            return switch (signature.style()) {
-                case PLAIN -> Mono.fromCallable(() -> inTransaction(activity, target, attempt, writer, call));
-                case MONO -> attempt.running().untilInterrupted(returned.flatMap(mono -> (Mono<?>) mono));
-                case FUTURE ->
-                    onThread(target, returned)
-                            .flatMap(future -> attempt.running().resultOf((CompletionStage<?>) future));
-                case SUSPENDING ->
-                    attempt.running().untilInterrupted(Coroutines.call(all -> attempt.invoke(bean, all), arguments));
-            };
-        });
-        return result.singleOptional().map(value -> write(signature, value.orElse(null), writer));
+        ReturnStyle style = signature.style();
+        Object bean = target.owner().bean();
+        BackgroundMethod background = target.background();
+        RunSupervisor supervisor = background == null ? ownSupervisor : background.supervisor();
+        ExactlyOnce transactions = target.transactions();
+
+        // The arguments are read in the run, because a mapper may block, or need the context of the work.
+        @Nullable Object[] arguments = new Object[signature.parameters().size()];
+        ReturnStyle.Code code = all -> {
+            System.arraycopy(signature.readArguments(input, values), 0, all, 0, arguments.length);
+            return style == ReturnStyle.VALUE
+                    ? write(
+                            signature,
+                            inTransaction(activity, target, attempt, writer, () -> attempt.invoke(bean, all)),
+                            writer)
+                    : attempt.invoke(bean, all);
+        };
+        Function<Mono<Object>, Mono<String>> toJson = result -> style == ReturnStyle.VALUE
+                ? result.cast(String.class)
+                : result.singleOptional().map(value -> write(signature, value.orElse(null), writer));
+        SupervisedRun.Threads onThreads = blocking -> background == null
+                ? InterruptibleCall.on(threads, blocking)
+                : background.onThread(threads, () -> bean, blocking);
+
+        Mono<String> call = transactions == null || transactions.blocks()
+                ? toJson.apply(attempt.run().call(style, code, arguments, onThreads))
+                : attempt.run()
+                        .subscribe(transactions.run(
+                                attempt.idempotencyKey(),
+                                activity.task().getEventId(),
+                                attempt.timeout(),
+                                ApplicationCode.run(toJson.apply(style.toMono(code, arguments)))))
+                        .cast(String.class);
+        return attempt.supervise(supervisor, style.isReactive() ? leavingThread(call) : call);
     }
 
     private @Nullable Object inTransaction(
@@ -265,30 +303,22 @@ final class ActivityRunner {
         return json;
     }
 
-    /**
-     * For work that has ended when its subscription returns. A cancellation interrupts it.
-     *
-     * @param called null if the work calls no activity
-     */
-    @SuppressWarnings("unchecked")
-    private <T> Mono<T> onThread(@Nullable Target called, Mono<T> work) {
-        return (Mono<T>) Mono.deferContextual(caller -> {
-            Callable<@Nullable Object> code = () -> ApplicationCode.call(caller, work::block);
-            return called == null || called.background() == null
-                    ? InterruptibleCall.on(threads, code)
-                    : called.background().onThread(threads, called.owner()::bean, code);
-        });
+    /** For work that has ended when its subscription returns. */
+    private Mono<String> onThread(Mono<String> work) {
+        return Mono.deferContextual(
+                        caller -> InterruptibleCall.on(threads, () -> ApplicationCode.call(caller, work::block)))
+                .cast(String.class);
     }
 
     /** The thread that has begun the activity belongs to the store, or to the code of a workflow. */
-    private Mono<String> reactive(Mono<String> work) {
-        return Handoff.leaveThread(time.detachedScheduler()).then(ApplicationCode.run(work));
+    private Mono<String> leavingThread(Mono<String> work) {
+        return Handoff.leaveThread(time.detachedScheduler()).then(work);
     }
 
     private static ActivityResponse failed(Target target, Attempt attempt, Throwable failure) {
         boolean isExpected = failure instanceof WorkflowFailure
                 || !target.method().isRetriedAfter(failure.getClass().getName());
-        boolean isStopped = attempt.running().isStopped();
+        boolean isStopped = attempt.isStoppedBy(StopCause.CANCELLATION);
         LOG.atLevel(isExpected || isStopped ? Level.INFO : Level.WARN)
                 .setCause(isExpected || isStopped || attempt.attempt() > 1 ? null : failure)
                 .log(

@@ -2,21 +2,24 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.internal.call.AdmittedCall;
+import dev.inlay.internal.call.RunStop;
+import dev.inlay.internal.call.RunSupervisor;
+import dev.inlay.internal.call.StopCause;
+import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.protocol.internal.workflow.AttemptTimeouts;
+import dev.inlay.protocol.internal.workflow.StopReason;
 import dev.inlay.time.Durations;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.Handoff;
 import dev.inlay.workflow.ActivityContext;
 import dev.inlay.workflow.internal.Activity;
+import dev.inlay.workflow.internal.StopSignal;
 import dev.inlay.workflow.internal.core.Events;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** One attempt of an activity in this instance, with its timeouts and heartbeats. Thread-safe. */
@@ -24,19 +27,18 @@ public final class Attempt implements ActivityContext {
 
     private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
-    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration RESULT_DELAY = Duration.ofMinutes(1);
-    private static final int MAX_PROGRESS = 64 << 10;
+    private static final String OVER = "the attempt is over, because of a cancellation, a timeout or a shutdown";
+
+    /** Code that reacts to an interrupt has ended by then. */
+    private static final Duration REACTION_TIME = Duration.ofSeconds(1);
 
     private final Activity activity;
     private final ActivityMethod method;
-    private final AttemptCode running;
-    private final BooleanSupplier isClosed;
-    private final SideStore store;
+    private final SupervisedRun run;
+    private final StopPolicy policy;
+    private final @Nullable AttemptProgress progress;
     private final JsonCodec codec;
     private final TimeSource time;
-    private final AtomicBoolean isUnsaved = new AtomicBoolean();
-    private volatile byte @Nullable [] progress;
     private volatile @Nullable AdmittedCall admittedCall;
     private volatile long heartbeatNanos;
     private volatile long retryAfterMillis;
@@ -44,18 +46,18 @@ public final class Attempt implements ActivityContext {
     Attempt(
             Activity activity,
             ActivityMethod method,
-            AttemptCode running,
-            BooleanSupplier isClosed,
+            SupervisedRun run,
+            StopPolicy policy,
             SideStore store,
             JsonCodec codec,
             TimeSource time) {
         this.activity = activity;
         this.method = method;
-        this.running = running;
-        this.isClosed = isClosed;
-        this.store = store;
+        this.run = run;
+        this.policy = policy;
         this.codec = codec;
         this.time = time;
+        this.progress = heartbeatTimeout() == null ? null : new AttemptProgress(store, idempotencyKey(), time);
     }
 
     /** See {@link ActivityContext#current}. */
@@ -73,18 +75,23 @@ public final class Attempt implements ActivityContext {
         Attempt outer = CURRENT.get();
         CURRENT.set(this);
         try {
-            Signature signature = method.signature();
-            return running.call(
-                    () -> signature.invoke(bean, arguments),
-                    signature.style() == Signature.Style.PLAIN || signature.style() == Signature.Style.FUTURE);
+            return method.signature().invoke(bean, arguments);
         } finally {
             CURRENT.set(outer);
         }
     }
 
-    /** Also after a shutdown, which interrupts the code, too. */
     boolean isOver() {
-        return running.isOver() || isClosed.getAsBoolean();
+        return run.stopOrder() != null;
+    }
+
+    boolean isStoppedBy(StopCause cause) {
+        RunStop stop = run.stopOrder();
+        return stop != null && stop.cause() == cause;
+    }
+
+    static CancellationException over() {
+        return new CancellationException(OVER);
     }
 
     /** That of the workflow. */
@@ -92,8 +99,8 @@ public final class Attempt implements ActivityContext {
         return activity.task().getTaskScheduled().getInlayContext();
     }
 
-    AttemptCode running() {
-        return running;
+    SupervisedRun run() {
+        return run;
     }
 
     private static @Nullable Duration orElse(long millisOfCall, @Nullable Duration ofMethod) {
@@ -112,34 +119,50 @@ public final class Attempt implements ActivityContext {
         return orElse(timeoutsOfCall().getHeartbeatMillis(), method.heartbeatTimeout());
     }
 
-    /** Applies the timeouts to the code, gives it its progress, and awaits its end. */
-    Mono<String> supervise(Mono<String> code) {
-        return Mono.deferContextual(subscriber -> {
+    /** Gives the call of the run its progress, its timeouts, and the stops that come from its workflow. */
+    Mono<String> supervise(RunSupervisor supervisor, Mono<String> call) {
+        Mono<String> supervised = Mono.deferContextual(subscriber -> {
                     admittedCall = AdmittedCall.of(subscriber);
-                    return limit(code.doOnCancel(running::abandon));
+                    followWorkflow();
+                    Duration silence = heartbeatTimeout();
+                    if (silence != null) {
+                        heartbeatNanos = nanoTime();
+                        RunSupervisor.stopOn(run, awaitSilence(supervisor, silence));
+                    }
+                    return supervisor.supervise(run, new RunSupervisor.Limits(timeout(), policy.timeout()), call);
                 })
-                .onErrorResume(failure -> running.awaitEnd().then(Mono.error(failure)));
+                .onErrorResume(failure -> isOver(), this::afterStop);
+        return progress == null ? supervised : progress.around(supervised);
     }
 
-    private Mono<String> limit(Mono<String> code) {
-        Duration timeout = timeout();
-        Duration silence = heartbeatTimeout();
-        Mono<String> limited = timeout == null ? code : code.timeout(after(timeout), timedOut("ended within", timeout));
-        if (silence == null) {
-            return limited;
+    private void followWorkflow() {
+        StopSignal signal = activity.stop();
+        // Inlay's own activities also run after the end of their workflow, as to leave a queue.
+        if (signal != null && !method.name().startsWith(WorkflowClass.RESERVED_PREFIX)) {
+            signal.listen(() -> follow(signal.reason()));
+            follow(signal.reason());
         }
-        Mono<String> saves = Flux.interval(SAVE_INTERVAL, time.scheduler())
-                .onBackpressureDrop()
-                .concatMap(tick -> save(), 0)
-                .then(Mono.never());
-        return store.read(idempotencyKey())
-                .doOnSuccess(stored -> {
-                    progress = stored;
-                    heartbeatNanos = nanoTime();
-                })
-                .then(Mono.firstWithSignal(limited, saves, awaitSilence(silence)))
-                .onErrorResume(failure -> save().then(Mono.error(failure)))
-                .doOnNext(result -> forgetProgress());
+    }
+
+    private void follow(StopReason reason) {
+        if (!policy.skips(reason) || run.skip(RunStop.cancellation(OpenCall.SKIPPED))) {
+            return;
+        }
+        if (policy.interrupts(reason)) {
+            run.stop(RunStop.cancellation(OVER));
+        } else if (!isOver()) {
+            policy.outlivesCancellation(activity);
+        }
+    }
+
+    private Mono<String> afterStop(Throwable failure) {
+        if (isStoppedBy(StopCause.TIMEOUT)) {
+            run.onEnd(
+                    Mono.delay(REACTION_TIME, time.scheduler()).subscribe(late -> policy.outlivesTimeout(activity))
+                            ::dispose);
+        }
+        // The thread may be the one that has stopped the run, which belongs to the workflow.
+        return Handoff.leaveThread(time.detachedScheduler()).then(Mono.error(failure));
     }
 
     /** Without the time for which the admitted code has had to wait. */
@@ -148,42 +171,14 @@ public final class Attempt implements ActivityContext {
         return admitted == null ? time.nanoTime() : admitted.nanoTime();
     }
 
-    private Mono<Long> after(Duration duration) {
-        AdmittedCall admitted = admittedCall;
-        return admitted == null ? Mono.delay(duration, time.scheduler()) : admitted.after(duration);
-    }
-
-    /** Not at once: after a crash before its result is stored, the activity runs again. What is left expires. */
-    private void forgetProgress() {
-        if (progress != null) {
-            Mono.delay(RESULT_DELAY, time.detachedScheduler())
-                    .then(store.delete(idempotencyKey()))
-                    .onErrorComplete()
-                    .subscribe();
-        }
-    }
-
-    private Mono<String> awaitSilence(Duration silence) {
+    private Mono<RunStop> awaitSilence(RunSupervisor supervisor, Duration silence) {
         return Mono.defer(() -> {
                     Duration left = silence.minusNanos(nanoTime() - heartbeatNanos);
                     return left.compareTo(Duration.ZERO) > 0
-                            ? after(left).then(Mono.<String>empty())
-                            : timedOut("sent a heartbeat for", silence);
+                            ? supervisor.after(left, admittedCall).then(Mono.<RunStop>empty())
+                            : Mono.just(RunStop.timeout("sent a heartbeat for", silence));
                 })
                 .repeatWhenEmpty(repeats -> repeats);
-    }
-
-    private static Mono<String> timedOut(String what, Duration limit) {
-        return Mono.error(() -> new TimeoutException("it has not " + what + " " + Durations.format(limit)));
-    }
-
-    /** Never fails: the next attempt would only resume earlier. */
-    private Mono<Void> save() {
-        return Mono.defer(() -> isUnsaved.getAndSet(false)
-                        ? store.write(idempotencyKey(), Objects.requireNonNull(progress))
-                        : Mono.empty())
-                .doOnError(error -> isUnsaved.set(true))
-                .onErrorComplete();
     }
 
     @Override
@@ -211,22 +206,16 @@ public final class Attempt implements ActivityContext {
 
     @Override
     public void heartbeat(@Nullable Object value) {
-        if (heartbeatTimeout() == null) {
+        if (progress == null) {
             throw new IllegalStateException("the activity '" + method.name()
                     + "' sends a heartbeat (expected: @Activity with a heartbeatTimeout)");
         }
         heartbeatNanos = nanoTime();
         if (value != null) {
-            byte[] json = codec.encode(value);
-            if (json.length > MAX_PROGRESS) {
-                throw new IllegalArgumentException(
-                        "the progress has " + json.length + " bytes (expected: at most " + MAX_PROGRESS + ")");
-            }
-            progress = json;
-            isUnsaved.set(true);
+            progress.set(codec.encode(value));
         }
         if (isOver()) {
-            throw AttemptCode.over();
+            throw over();
         }
     }
 
@@ -244,7 +233,7 @@ public final class Attempt implements ActivityContext {
 
     @Override
     public <T> @Nullable T progress(Class<T> type) {
-        byte[] json = progress;
+        byte[] json = progress == null ? null : progress.get();
         return json == null ? null : codec.decode(json, type);
     }
 }

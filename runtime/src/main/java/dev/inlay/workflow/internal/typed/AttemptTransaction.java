@@ -51,12 +51,12 @@ record AttemptTransaction(
         try {
             Object result = attempt.isOver() ? null : rest.call();
             if (attempt.isOver()) {
-                throw AttemptCode.over();
+                throw Attempt.over();
             }
             return result;
         } finally {
             // The interrupt must not break the rollback.
-            if (attempt.running().isStopped()) {
+            if (attempt.isOver()) {
                 Thread.interrupted();
             }
         }

@@ -1,9 +1,9 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.WorkflowResponse;
 import dev.inlay.workflow.internal.Activity;
-import dev.inlay.workflow.internal.CrashCount;
 import dev.inlay.workflow.internal.EmbeddedWorker;
 import dev.inlay.workflow.internal.LazyWorkflows;
 import dev.inlay.workflow.internal.core.WorkflowTask;
@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
 
 /** The worker for the workflow classes and activity beans of an application. */
 record BeanWorker(
-        Catalog catalog, Executions executions, ActivityRunner activities, CrashLoops crashes, LazyWorkflows block)
+        Catalog catalog, Executions executions, ActivityRunner activities, CrashCounter crashes, LazyWorkflows block)
         implements EmbeddedWorker {
 
     @Override
@@ -32,11 +32,6 @@ record BeanWorker(
     @Override
     public Mono<ActivityResponse> run(Activity activity) {
         return activities.run(activity);
-    }
-
-    @Override
-    public Mono<CrashCount> repeat(String work) {
-        return crashes.repeat(work);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.block.BlockContext;
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.pubsub.PublishRequest;
 import dev.inlay.workflow.Workflow;
 import dev.inlay.workflow.WorkflowClient;
@@ -26,15 +27,21 @@ public final class BeanWorkflows {
 
     /** @param threads starts a thread for each task, or has an idle one */
     public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads) {
-        this(block, proxies, threads, false, ReplayMode.ON_CACHE_MISS);
+        this(block, proxies, threads, false, ReplayMode.ON_CACHE_MISS, AnnotationReader.PLAIN);
     }
 
     /** @param isStrict the value of {@code inlay.workflows.strict} */
-    public BeanWorkflows(LazyWorkflows block, Proxies proxies, Executor threads, boolean isStrict, ReplayMode replays) {
+    public BeanWorkflows(
+            LazyWorkflows block,
+            Proxies proxies,
+            Executor threads,
+            boolean isStrict,
+            ReplayMode replays,
+            AnnotationReader annotations) {
         BlockContext context = block.context();
         this.block = block;
         this.catalog =
-                new Catalog(proxies, new Values(context.json(), context.app().appId(), isStrict), threads);
+                new Catalog(proxies, new Values(context.json(), context.app().appId(), isStrict), threads, annotations);
         this.executions =
                 new Executions(catalog, replays == ReplayMode.ON_CACHE_MISS, context.maxBodySize(), context.time());
         this.recorder = new Recorder(catalog, context.maxBodySize() / 2);
@@ -70,14 +77,14 @@ public final class BeanWorkflows {
         all.add(new ActivityBean(
                 MessageActivities.class, new MessageActivities(new Deliveries(block, outbox)), method -> null));
         all.add(QueueActivities.bean(block));
-        ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog.codec());
+        ActivityRunner activities = new ActivityRunner(all, threads, stops, block.context(), catalog);
         catalog.host(workflows, beans.stream().map(ActivityBean::declaration).collect(Collectors.toSet()), queues);
         block.setQueueRoutes(catalog::queueRouteOf);
         block.setQueues(queues.entrySet().stream()
                 .map(queue -> queue.getValue().definition(queue.getKey()))
                 .toList());
         workflows.forEach(recorder::proxy);
-        return new BeanWorker(catalog, executions, activities, new CrashLoops(block.context()), block);
+        return new BeanWorker(catalog, executions, activities, StoredRepetitions.counter(block.context()), block);
     }
 
     /** @param outbox null if transactions are ignored */

@@ -1,5 +1,6 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.workflow.Activities;
 import dev.inlay.workflow.ActivityOptions;
 import dev.inlay.workflow.InvalidWorkflowException;
@@ -29,6 +30,7 @@ final class Catalog {
     private final Proxies proxies;
     private final Values codec;
     private final Executor threads;
+    private final AnnotationReader annotations;
     private final Recorder recorder = new Recorder(this, Integer.MAX_VALUE);
     private final Set<Object> waitingCode = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, WorkflowClass> described = new ConcurrentHashMap<>();
@@ -45,7 +47,8 @@ final class Catalog {
 
     private record Hosted(WorkflowClass type, Constructor<?> constructor) {}
 
-    Catalog(Proxies proxies, Values codec, Executor threads) {
+    Catalog(Proxies proxies, Values codec, Executor threads, AnnotationReader annotations) {
+        this.annotations = annotations;
         this.proxies = proxies;
         this.codec = codec;
         this.threads = threads;
@@ -89,7 +92,7 @@ final class Catalog {
                 .distinct()
                 .forEach(each -> checkSignatures(
                         each,
-                        ActivityMethod.allOf(each).values().stream().map(ActivityMethod::signature),
+                        activitiesOf(each).values().stream().map(ActivityMethod::signature),
                         localActivities.contains(each)));
         hosted = all;
     }
@@ -137,7 +140,7 @@ final class Catalog {
 
     /** One for all workflows, since a call finds its own by the thread. */
     private Object newActivityProxy(Class<?> type, ActivityOptions options) {
-        Map<String, ActivityMethod> byKey = activityMethods.computeIfAbsent(type, ActivityMethod::allOf);
+        Map<String, ActivityMethod> byKey = activitiesOf(type);
         Map<Method, ActivityMethod> byMethod = new ConcurrentHashMap<>();
         boolean isLocal = localActivities.contains(type);
         return proxies.create(type, (proxy, method, arguments) -> {
@@ -152,7 +155,12 @@ final class Catalog {
     }
 
     WorkflowClass describe(Class<?> type) {
-        return described.computeIfAbsent(type, WorkflowClass::new);
+        return described.computeIfAbsent(type, absent -> new WorkflowClass(type, annotations));
+    }
+
+    /** By {@link Signature#keyOf}. */
+    Map<String, ActivityMethod> activitiesOf(Class<?> declaration) {
+        return activityMethods.computeIfAbsent(declaration, absent -> ActivityMethod.allOf(declaration, annotations));
     }
 
     /** Null if the workflow has no queue. */

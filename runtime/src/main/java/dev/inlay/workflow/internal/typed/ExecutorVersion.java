@@ -2,6 +2,7 @@ package dev.inlay.workflow.internal.typed;
 
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.internal.ValueComparison;
+import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.workflow.internal.core.Run;
 import java.lang.reflect.Type;
 import java.util.Objects;
@@ -73,7 +74,7 @@ final class ExecutorVersion {
             return call.use();
         } else if (Objects.equals(returned, call.placeholder()) || (!signature.hasResult() && returned != null)) {
             return ResultUse.RETURNED;
-        } else if (returned == null && signature.style() != Signature.Style.PLAIN) {
+        } else if (returned == null && signature.style() != ReturnStyle.VALUE) {
             return ResultUse.UNWRAPPED;
         }
         throw refusal("changes the result of a call");

@@ -3,6 +3,7 @@ package dev.inlay.workflow.internal.typed;
 import dev.inlay.codec.CodecException;
 import dev.inlay.codec.JsonCodec;
 import dev.inlay.codec.JsonText;
+import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Workflow;
@@ -21,9 +22,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
 
 /**
@@ -32,31 +31,16 @@ import reactor.core.publisher.Mono;
  *
  * @param result without the {@code Mono} or future around it
  */
-record Signature(Method method, List<Type> parameters, Type result, Style style) {
-
-    /** How the method gives its result. */
-    enum Style {
-        PLAIN,
-        MONO,
-        FUTURE,
-        SUSPENDING
-    }
+record Signature(Method method, List<Type> parameters, Type result, ReturnStyle style) {
 
     /** @param owner has or inherits the method */
     static Signature of(Class<?> owner, Method method) {
-        Class<?> returned = method.getReturnType();
-        Style style = KotlinMethods.isSuspending(method)
-                ? Style.SUSPENDING
-                : returned == Mono.class
-                        ? Style.MONO
-                        : returned == CompletableFuture.class || returned == CompletionStage.class
-                                ? Style.FUTURE
-                                : Style.PLAIN;
+        ReturnStyle style = ReturnStyle.of(method);
         Type result =
                 switch (style) {
-                    case PLAIN -> method.getGenericReturnType();
+                    case VALUE, FUTURE, FLOW -> method.getGenericReturnType();
                     case SUSPENDING -> KotlinMethods.result(method);
-                    case MONO, FUTURE ->
+                    case PUBLISHER, STAGE ->
                         method.getGenericReturnType() instanceof ParameterizedType generic
                                 ? generic.getActualTypeArguments()[0]
                                 : Object.class;
@@ -87,10 +71,10 @@ record Signature(Method method, List<Type> parameters, Type result, Style style)
         Class<?> returned = method.getReturnType();
         if ((method.getModifiers() & (Modifier.FINAL | Modifier.STATIC | Modifier.PRIVATE)) != 0) {
             return "is final, static or private (expected: one that a proxy can override; in Kotlin, the compiler plugin kotlin-spring)";
-        } else if (style == Style.PLAIN
-                && (Publisher.class.isAssignableFrom(returned)
-                        || Future.class.isAssignableFrom(returned)
-                        || KotlinMethods.isFlow(returned))) {
+        } else if (style != ReturnStyle.VALUE
+                && style != ReturnStyle.SUSPENDING
+                && !List.of(Mono.class, CompletableFuture.class, CompletionStage.class)
+                        .contains(returned)) {
             return "returns a " + returned.getSimpleName()
                     + " (expected: one value, such as a list, or a Mono or CompletableFuture of one)";
         } else if (result instanceof TypeVariable<?> || parameters.stream().anyMatch(TypeVariable.class::isInstance)) {
@@ -153,9 +137,9 @@ record Signature(Method method, List<Type> parameters, Type result, Style style)
     /** What a proxy returns for a result that it has. */
     @Nullable Object wrap(@Nullable Object value) {
         return switch (style) {
-            case PLAIN, SUSPENDING -> value;
-            case MONO -> Mono.justOrEmpty(value);
-            case FUTURE -> CompletableFuture.completedFuture(value);
+            case VALUE, FUTURE, FLOW, SUSPENDING -> value;
+            case PUBLISHER -> Mono.justOrEmpty(value);
+            case STAGE -> CompletableFuture.completedFuture(value);
         };
     }
 

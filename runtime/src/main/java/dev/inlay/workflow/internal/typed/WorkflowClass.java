@@ -1,5 +1,7 @@
 package dev.inlay.workflow.internal.typed;
 
+import dev.inlay.internal.call.AnnotationReader;
+import dev.inlay.internal.call.ReturnStyle;
 import dev.inlay.workflow.InvalidWorkflowException;
 import dev.inlay.workflow.Query;
 import dev.inlay.workflow.Run;
@@ -40,7 +42,7 @@ final class WorkflowClass {
     private final Map<String, Handler> byEvent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /** @throws InvalidWorkflowException if it cannot be used */
-    WorkflowClass(Class<?> type) {
+    WorkflowClass(Class<?> type, AnnotationReader reader) {
         Workflow found = type.getAnnotation(Workflow.class);
         if (found == null) {
             throw new InvalidWorkflowException(type, "it lacks the annotation @Workflow");
@@ -53,7 +55,7 @@ final class WorkflowClass {
         this.type = type;
         this.annotation = found;
         try {
-            this.timeout = found.timeout().isEmpty() ? null : ActivityMethod.duration("timeout", found.timeout());
+            this.timeout = ActivityMethod.optionalDuration("timeout", reader.resolve(found.timeout()));
         } catch (IllegalArgumentException e) {
             throw new InvalidWorkflowException(type, "in @Workflow, " + e.getMessage());
         }
@@ -91,7 +93,7 @@ final class WorkflowClass {
         Signature signature = handler.signature();
         boolean isEvent = handler.kind() == Signal.class || handler.kind() == Update.class;
         String problem = null;
-        if (signature.style() != Signature.Style.PLAIN) {
+        if (signature.style() != ReturnStyle.VALUE) {
             problem =
                     "is reactive or suspending (expected: plain, sequential code; WorkflowContext.async runs steps in parallel)";
         } else if (handler.kind() == Signal.class && signature.hasResult()) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
 import dev.inlay.codec.JsonCodec;
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.protocol.internal.workflow.ActivityResponse;
 import dev.inlay.protocol.internal.workflow.CompleteWorkflowAction;
 import dev.inlay.protocol.internal.workflow.EventRaisedEvent;
@@ -100,7 +101,8 @@ class GeneratedProgramTests {
     private final class Driver {
 
         final Instance instance = new Instance("w");
-        private final Catalog catalog = new Catalog(INTERFACES, new Values(JSON, "app", true), threads);
+        private final Catalog catalog =
+                new Catalog(INTERFACES, new Values(JSON, "app", true), threads, AnnotationReader.PLAIN);
         private final Executions executions;
         private final NavigableMap<Integer, List<HistoryEvent>> due = new TreeMap<>();
         private final List<String> effects = new ArrayList<>();

@@ -474,4 +474,27 @@ public abstract class JobMethodContract extends SchedulerContract {
         assertThat(inspection.cancelRun(jobs.runs("mail", 1).get(0).id()).block(LIMIT))
                 .isFalse();
     }
+
+    @Test
+    void aJobThatIsScheduledAgainOrRetriedWaitsForItsRunAndDelaysNoOtherJob() {
+        startWith(PLAIN, job -> started.isEmpty() ? Mono.error(new IllegalStateException()) : released.asMono());
+        jobs.schedule("mail-1", NOW);
+        until(() -> !failed().isEmpty());
+        jobs.schedule("mail-1", NOW);
+        until(() -> started.size() == 2);
+
+        jobs.delete("mail-1");
+        for (int i = 0; i < 2 * TestApplication.CAPACITY; i++) {
+            jobs.schedule("mail-1", NOW);
+        }
+        scheduler.failedTriggers().retry(null).block(LIMIT);
+        jobs.schedule("mail-2", NOW);
+        until(() -> started.contains("mail-2"));
+        runAnother();
+        assertThat(started).containsExactly("mail-1", "mail-1", "mail-2");
+
+        released.tryEmitEmpty();
+        until(() -> started.size() == 5);
+        awaitEnd("mail-1");
+    }
 }

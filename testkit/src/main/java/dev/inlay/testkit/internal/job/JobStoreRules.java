@@ -213,7 +213,9 @@ public abstract class JobStoreRules {
 
         run(other.expel(outdated));
         assertThat(claim(other, 10)).as("the replica has been renewed").isEmpty();
+        assertThat(get(other.isRegistered(outdated.run()))).isTrue();
         run(other.expel(get(other.renew()).get(0)));
+        assertThat(get(store.isRegistered(outdated.run()))).isFalse();
 
         assertThat(claim(other, 10)).containsExactly("order");
         run(store.finish(claimed, null));

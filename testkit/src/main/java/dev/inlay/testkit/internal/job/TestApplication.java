@@ -7,6 +7,7 @@ import dev.inlay.codec.JsonCodec;
 import dev.inlay.component.AppIdentity;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
+import dev.inlay.internal.call.SupervisedRun;
 import dev.inlay.internal.concurrent.Limiter;
 import dev.inlay.internal.concurrent.QueueLimit;
 import dev.inlay.job.JobBlock;
@@ -17,6 +18,7 @@ import dev.inlay.job.internal.run.JobRegistry;
 import dev.inlay.scheduler.JobScheduler;
 import dev.inlay.telemetry.Telemetry;
 import dev.inlay.time.TimeSource;
+import dev.inlay.time.internal.CallerContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +43,7 @@ final class TestApplication {
 
     @SuppressWarnings("NullAway") // The block uses none of the rest.
     TestApplication(AppIdentity app, JobScheduler scheduler, int capacity, TimeSource time) {
+        CallerContext.load();
         this.capacity = capacity;
         places = new Limiter("the methods", capacity, QueueLimit.STANDARD);
         block = new JobBlock()
@@ -86,13 +89,11 @@ final class TestApplication {
 
             @Override
             public Mono<Void> invoke(Invocation call, @Nullable Object... arguments) {
-                return Mono.fromCallable(() -> {
-                            try (AutoCloseable ignored = call.scope().get()) {
-                                return body.apply(JobContext.current());
-                            }
-                        })
-                        .flatMap(result -> result)
-                        .or(call.stop().flatMap(Mono::error));
+                SupervisedRun run = new SupervisedRun(name);
+                call.run().accept(run);
+                return run.subscribe(Mono.defer(() -> body.apply(JobContext.current())))
+                        .contextWrite(outer -> CallerContext.withScope(outer, call.scope()))
+                        .then();
             }
         };
         client(JobRegistry.class)

@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.NamedContext;
+import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.spring.BackgroundProperties;
 import dev.inlay.spring.InlayProperties;
@@ -62,6 +63,12 @@ public final class BackgroundLifecycle
             methods = known;
         }
         return known;
+    }
+
+    /** Null unless the application has background methods. */
+    @Nullable RunSupervisor supervisor() {
+        BackgroundMethods known = methods;
+        return known == null ? null : known.supervisor();
     }
 
     @Override

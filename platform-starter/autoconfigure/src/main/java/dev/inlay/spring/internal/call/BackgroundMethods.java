@@ -4,12 +4,14 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.block.BlockContext;
 import dev.inlay.internal.call.BackgroundMethod;
 import dev.inlay.internal.call.ConnectionShare;
+import dev.inlay.internal.call.CrashCounter;
 import dev.inlay.internal.call.CrashGuard;
 import dev.inlay.internal.call.MethodLimits;
+import dev.inlay.internal.call.ReturnStyle;
+import dev.inlay.internal.call.RunSupervisor;
 import dev.inlay.internal.call.StoredContext;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.internal.call.WorkerLimit;
-import dev.inlay.internal.kotlin.KotlinMethods;
 import dev.inlay.spring.BackgroundProperties;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VirtualThreads;
@@ -37,6 +39,7 @@ public final class BackgroundMethods {
     private final WorkAdmission admission;
     private final @Nullable WorkerLimit jobWorkers;
     private final CrashGuard crashes;
+    private final RunSupervisor supervisor;
     private final StoredContext stored;
     private final @Nullable ConnectionShares connections;
     private volatile boolean hasNewApi;
@@ -61,11 +64,16 @@ public final class BackgroundMethods {
         Integer workers = properties.jobs().workers();
         this.jobWorkers = workers == null ? null : new WorkerLimit(workers);
         this.crashes = new CrashGuard(
-                SideStore.unobserved(runtime, CrashGuard.KIND, CrashGuard.MEMORY),
+                SideStore.unobserved(runtime, CrashGuard.KIND, CrashCounter.MEMORY),
                 runtime.time(),
                 !properties.isolated());
         this.stored = context.getBean(StoredContext.class);
         this.connections = context.getBeanProvider(ConnectionShares.class).getIfAvailable();
+        this.supervisor = new RunSupervisor(runtime.time());
+        // In virtual time, work that is held back would wait for the test to advance the clock.
+        if (connections != null && runtime.time().uncontrolled() == runtime.time()) {
+            connections.reportLoadTo(admission);
+        }
     }
 
     public static BackgroundMethods of(BeanFactory beans) {
@@ -96,7 +104,7 @@ public final class BackgroundMethods {
             hasNewApi = true;
         }
         ProxyAdvice advice =
-                new ProxyAdvice(beanClass, method, isNewApi || Boolean.TRUE.equals(settings.springAdvice()));
+                new ProxyAdvice(beanClass, method, isNewApi || Boolean.TRUE.equals(settings.springAdvice()), isNewApi);
         String harm = settings.springAdvice() == null ? advice.harm(bean, isExactlyOnce) : null;
         if (harm != null) {
             LOG.warn(
@@ -108,9 +116,9 @@ public final class BackgroundMethods {
         if (bean != null) {
             advice.prepare(bean, isExactlyOnce);
         }
-        boolean isReactive = KotlinMethods.isSuspending(method) || BeanInvoker.publisherOf(method) != null;
-        boolean takesThread =
-                !isReactive && !hasVirtualThreads && !advice.isAsync() && !BeanInvoker.returnsStage(method);
+        ReturnStyle style = BeanInvoker.styleOf(method);
+        boolean isReactive = style.isReactive();
+        boolean takesThread = !isReactive && !hasVirtualThreads && !advice.isAsync() && style != ReturnStyle.STAGE;
         int original = takesThread ? MethodLimits.ORIGINAL : Integer.MAX_VALUE;
         int concurrency =
                 Objects.requireNonNullElse(settings.concurrency(), isNewApi ? MethodLimits.RECOMMENDED : original);
@@ -123,7 +131,11 @@ public final class BackgroundMethods {
                 share,
                 isNewApi || isExactlyOnce || settings.concurrency() != null || settings.connections() != null,
                 kind == Kind.JOB || kind == Kind.DURABLE_JOB ? jobWorkers : null);
-        return new BackgroundMethod(limits, advice, admission, stored, crashes);
+        return new BackgroundMethod(limits, advice, admission, stored, crashes, supervisor);
+    }
+
+    RunSupervisor supervisor() {
+        return supervisor;
     }
 
     boolean hasNewApi() {

@@ -1,46 +1,41 @@
 package dev.inlay.spring.internal.call;
 
+import dev.inlay.error.ErrorMessages;
 import dev.inlay.internal.call.AdmittedCall;
 import dev.inlay.internal.call.BackgroundMethod;
-import dev.inlay.internal.call.CallStop;
 import dev.inlay.internal.call.Invocation;
 import dev.inlay.internal.call.MethodInvoker;
-import dev.inlay.internal.kotlin.Coroutines;
-import dev.inlay.internal.kotlin.KotlinMethods;
-import dev.inlay.time.Durations;
-import dev.inlay.time.internal.ApplicationCode;
+import dev.inlay.internal.call.ReturnStyle;
+import dev.inlay.internal.call.RunAbortedException;
+import dev.inlay.internal.call.RunSupervisor;
+import dev.inlay.internal.call.SupervisedRun;
+import dev.inlay.internal.delivery.HandBackException;
 import dev.inlay.time.internal.CallerContext;
-import dev.inlay.time.internal.FatalErrorException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ReflectionUtils;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
-/** Calls a method of a bean, and waits for what it returns. Ignores values. Thread-safe. */
+/** Calls a method of a bean in a {@link SupervisedRun}. Ignores values. Thread-safe. */
 public final class BeanInvoker implements MethodInvoker {
 
     private final BackgroundMethod background;
     private final Method method;
     private final Supplier<Object> bean;
     private final Scheduler threads;
-    private final boolean isSuspending;
+    private final ReturnStyle style;
     private final @Nullable ReactiveAdapter publisher;
     private final Map<Class<?>, Method> invocable = new ConcurrentHashMap<>();
 
@@ -50,24 +45,35 @@ public final class BeanInvoker implements MethodInvoker {
         this.method = method;
         this.bean = bean;
         this.threads = threads;
-        this.isSuspending = KotlinMethods.isSuspending(method);
-        this.publisher = publisherOf(method);
+        this.style = styleOf(method);
+        this.publisher = style == ReturnStyle.PUBLISHER ? adapterOf(method) : null;
     }
 
-    /** A method that returns a future may block before it does. */
-    static @Nullable ReactiveAdapter publisherOf(Method method) {
-        return returnsStage(method)
-                ? null
-                : ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
+    /** Spring converts the types of other reactive libraries to publishers. */
+    static ReturnStyle styleOf(Method method) {
+        ReturnStyle style = ReturnStyle.of(method);
+        return style == ReturnStyle.SUSPENDING || style == ReturnStyle.STAGE || adapterOf(method) == null
+                ? style
+                : ReturnStyle.PUBLISHER;
     }
 
-    static boolean returnsStage(Method method) {
-        return CompletionStage.class.isAssignableFrom(method.getReturnType());
+    private static @Nullable ReactiveAdapter adapterOf(Method method) {
+        return ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
     }
 
     @Override
     public int capacity() {
         return background.capacity();
+    }
+
+    @Override
+    public int currentCapacity() {
+        return background.currentCapacity();
+    }
+
+    @Override
+    public void onCapacityChange(Runnable listener) {
+        background.onCapacityChange(listener);
     }
 
     @Override
@@ -79,11 +85,9 @@ public final class BeanInvoker implements MethodInvoker {
     public Mono<Void> invoke(Invocation invocation, @Nullable Object... arguments) {
         Mono<Void> call = Mono.deferContextual(subscriber -> {
             AdmittedCall admittedCall = subscriber.get(AdmittedCall.class);
-            CallStop stop = new CallStop();
-            return stop.on(
-                            reasons(invocation, admittedCall).doOnNext(reason -> admittedCall.stop()),
-                            call(stop, arguments),
-                            background::reportIgnoredStop)
+            SupervisedRun run = new SupervisedRun(background.name());
+            invocation.run().accept(run);
+            return call(run, new RunSupervisor.Limits(invocation.timeout(), null), arguments)
                     .doOnTerminate(admittedCall::releaseConnection)
                     .contextWrite(outer -> CallerContext.withScope(outer, invocation.scope()));
         });
@@ -93,19 +97,6 @@ public final class BeanInvoker implements MethodInvoker {
                 : background.begin(invocation::id, restored);
     }
 
-    private static Mono<Throwable> reasons(Invocation invocation, AdmittedCall admittedCall) {
-        Duration timeout = invocation.timeout();
-        return timeout == null
-                ? invocation.stop()
-                : invocation
-                        .stop()
-                        .switchIfEmpty(Mono.never())
-                        .or(admittedCall
-                                .after(timeout)
-                                .map(elapsed ->
-                                        new TimeoutException("it has not ended within " + Durations.format(timeout))));
-    }
-
     /** See {@link BackgroundMethod#readForeignContext}. */
     public Map<String, String> readForeignContext(String text) {
         return background.readForeignContext(text);
@@ -113,52 +104,40 @@ public final class BeanInvoker implements MethodInvoker {
 
     /** Admits and calls the method for an event. See {@link BackgroundMethod#deliver}. */
     public Mono<Void> deliver(Supplier<String> id, Map<String, String> context, @Nullable Object[] arguments) {
-        return background.deliver(id, context, call(null, arguments));
+        return background
+                .deliver(id, context, call(arguments))
+                .onErrorMap(RunAbortedException.class, aborted -> new HandBackException(ErrorMessages.of(aborted)));
     }
 
     /** Admits and calls the method for work without an identity. */
     public Mono<Void> run(@Nullable Object[] arguments) {
-        return admit(0, call(null, arguments));
+        return admit(0, call(arguments));
     }
 
-    private Mono<Void> call(@Nullable CallStop stop, @Nullable Object[] arguments) {
-        if (isSuspending) {
-            return ApplicationCode.run(
-                    Coroutines.call(this::callBean, arguments).then());
-        } else if (publisher != null) {
-            return ApplicationCode.run(Mono.fromCallable(() -> publisher.toPublisher(callBean(arguments)))
-                    .flatMapMany(result -> result)
-                    .then());
-        }
-        Callable<@Nullable Object> code = () -> unfinishedPart(callBean(arguments));
-        Callable<@Nullable Object> stoppable = stop == null ? code : () -> stop.run(code);
-        return Mono.deferContextual(
-                        caller -> background.onThread(threads, bean, () -> ApplicationCode.call(caller, stoppable)))
-                .flatMap(stage -> Mono.fromCompletionStage((CompletionStage<?>) stage)
-                        .onErrorMap(FatalErrorException::wrap)
-                        .then());
+    private Mono<Void> call(@Nullable Object[] arguments) {
+        return Mono.defer(() -> call(new SupervisedRun(background.name()), RunSupervisor.Limits.NONE, arguments));
     }
 
-    /** Only a thread can wait for a future that is no stage. */
-    private static @Nullable CompletionStage<?> unfinishedPart(@Nullable Object result) throws Exception {
-        if (result instanceof CompletionStage<?> stage) {
-            return stage;
-        } else if (result instanceof Future<?> future && !(future instanceof ScheduledFuture<?>)) {
-            // A scheduled one is the handle of a later task, and never ends if that is periodic.
-            try {
-                future.get();
-            } catch (InterruptedException e) {
-                future.cancel(true);
-                throw e;
-            } catch (ExecutionException e) {
-                ReflectionUtils.rethrowException(Objects.requireNonNullElse(e.getCause(), e));
-            }
-        }
-        return null;
+    private Mono<Void> call(SupervisedRun run, RunSupervisor.Limits limits, @Nullable Object[] arguments) {
+        Mono<Object> call =
+                run.call(style, this::callBean, arguments, code -> background.onThread(threads, bean, code));
+        return background.supervisor().supervise(run, limits, call).then();
     }
 
     private @Nullable Object callBean(@Nullable Object[] arguments) throws Exception {
         Object target = bean.get();
+        if (style.isReactive()) {
+            Object result = invokeOn(target, arguments);
+            return publisher == null
+                    ? result
+                    : Flux.from(publisher.toPublisher(result)).then();
+        }
+        Object result = background.advice().callReportingSuccess(target, () -> invokeOn(target, arguments));
+        // That is the handle of a later task, and never ends if the task is periodic.
+        return result instanceof ScheduledFuture<?> && !(result instanceof CompletionStage<?>) ? null : result;
+    }
+
+    private @Nullable Object invokeOn(Object target, @Nullable Object[] arguments) throws Exception {
         try {
             return invocable.computeIfAbsent(target.getClass(), this::select).invoke(target, arguments);
         } catch (InvocationTargetException e) {

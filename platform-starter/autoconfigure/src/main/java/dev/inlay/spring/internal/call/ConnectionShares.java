@@ -1,6 +1,7 @@
 package dev.inlay.spring.internal.call;
 
 import dev.inlay.internal.call.ConnectionShare;
+import dev.inlay.internal.call.WorkAdmission;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -9,4 +10,7 @@ public interface ConnectionShares {
 
     /** Null unless the method itself begins a transaction in a pool that is limited. */
     @Nullable ConnectionShare of(Class<?> beanClass, Method method);
+
+    /** Lets the admission see when threads wait for one of the pools. */
+    void reportLoadTo(WorkAdmission admission);
 }

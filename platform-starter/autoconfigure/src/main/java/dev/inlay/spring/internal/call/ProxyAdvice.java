@@ -33,6 +33,8 @@ final class ProxyAdvice implements MethodAdvice {
     private static final ThreadLocal<@Nullable Method> SYNCHRONOUS = new ThreadLocal<>();
     private static final ThreadLocal<@Nullable Addition> ADDITION = new ThreadLocal<>();
 
+    private static final ThreadLocal<@Nullable Method> REPORTING = new ThreadLocal<>();
+
     /** By name, because spring-tx is optional. */
     private static final String TRANSACTIONS = "org.springframework.transaction.interceptor.TransactionInterceptor";
 
@@ -42,10 +44,17 @@ final class ProxyAdvice implements MethodAdvice {
     private final boolean hasAsync;
     private final boolean isAsync;
 
+    /** Null until there is a bean. */
+    private volatile @Nullable Boolean reportsSuccess;
+
     private record Addition(Method method, MethodAdvice.Around around) {}
 
-    /** @param followsSpring see {@code inlay.background.spring-advice} */
-    ProxyAdvice(Class<?> beanClass, Method method, boolean followsSpring) {
+    /**
+     * @param followsSpring see {@code inlay.background.spring-advice}
+     * @param isDurable whether the transaction of the method may complete its job
+     */
+    ProxyAdvice(Class<?> beanClass, Method method, boolean followsSpring, boolean isDurable) {
+        this.reportsSuccess = isDurable ? null : Boolean.FALSE;
         this.followsSpring = followsSpring;
         this.beanClass = beanClass;
         this.method = AopUtils.getMostSpecificMethod(method, beanClass);
@@ -66,10 +75,14 @@ final class ProxyAdvice implements MethodAdvice {
 
     private boolean hasAdviceBeforeTransaction(Advised proxy) {
         return Stream.of(proxy.getAdvisors())
-                .takeWhile(each -> !each.getAdvice().getClass().getName().equals(TRANSACTIONS))
+                .takeWhile(each -> !isForTransactions(each.getAdvice()))
                 .anyMatch(each -> !ExposeInvocationInterceptor.ADVISOR.equals(each)
                         && each instanceof PointcutAdvisor advisor
                         && advisor.getPointcut().getMethodMatcher().matches(method, beanClass));
+    }
+
+    static boolean isForTransactions(Object advice) {
+        return advice instanceof TransactionHook || advice.getClass().getName().equals(TRANSACTIONS);
     }
 
     /** A proxy is best changed before other threads call it. */
@@ -77,7 +90,7 @@ final class ProxyAdvice implements MethodAdvice {
         if (isAsync) {
             hook(bean, AsyncHook.class, false);
         }
-        if (isExactlyOnce && followsSpring) {
+        if ((isExactlyOnce && followsSpring) || (!(bean instanceof ScopedObject) && reportsSuccess(bean))) {
             hook(bean, TransactionHook.class, false);
         }
     }
@@ -112,6 +125,28 @@ final class ProxyAdvice implements MethodAdvice {
             return call.call();
         } finally {
             ADDITION.remove();
+        }
+    }
+
+    private boolean reportsSuccess(Object bean) {
+        Boolean known = reportsSuccess;
+        if (known == null) {
+            known = JobTransaction.isOnlyOne(bean, beanClass, method);
+            reportsSuccess = known;
+        }
+        return known;
+    }
+
+    @Override
+    public @Nullable Object callReportingSuccess(Object bean, Callable<@Nullable Object> call) throws Exception {
+        if (!reportsSuccess(bean) || hook(bean, TransactionHook.class, true) == null) {
+            return call.call();
+        }
+        REPORTING.set(method);
+        try {
+            return call.call();
+        } finally {
+            REPORTING.remove();
         }
     }
 
@@ -184,6 +219,15 @@ final class ProxyAdvice implements MethodAdvice {
 
         @Override
         public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+            Method reporting = REPORTING.get();
+            if (reporting != null && calls(invocation, reporting)) {
+                REPORTING.remove();
+                try {
+                    return original.invoke(new JobTransaction(invocation));
+                } finally {
+                    REPORTING.set(reporting);
+                }
+            }
             Addition addition = ADDITION.get();
             if (addition == null || !calls(invocation, addition.method())) {
                 return original.invoke(invocation);

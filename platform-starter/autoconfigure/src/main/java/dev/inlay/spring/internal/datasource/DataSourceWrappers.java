@@ -7,7 +7,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +17,20 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.util.ClassUtils;
 
 /** Looks through the proxies and decorators of a data source. */
-final class DataSourceWrappers {
+public final class DataSourceWrappers {
 
     static final String ROUTER = "org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource";
 
     private static final Map<String, Class<?>> KNOWN =
             present(ROUTER, LoginReader.HIKARI, LoginReader.TOMCAT, LoginReader.DBCP);
+
+    /** Also the pools that are read only by the names of their properties. */
+    private static final List<Class<?>> UNWRAPPED = Stream.concat(
+                    KNOWN.values().stream(),
+                    present("com.alibaba.druid.pool.DruidDataSource", "oracle.ucp.jdbc.PoolDataSource")
+                            .values()
+                            .stream())
+            .toList();
 
     static final boolean HAS_SPRING_JDBC = KNOWN.containsKey(ROUTER);
 
@@ -45,6 +55,28 @@ final class DataSourceWrappers {
     /** A pool, a router, or a data source that reveals no other. */
     static DataSource innermost(DataSource source) {
         return layers(source).reduce(source, (outer, inner) -> inner);
+    }
+
+    /** What is {@linkplain #innermost innermost} behind all routers, the default target first. Never empty. */
+    public static List<DataSource> pools(DataSource source) {
+        DataSource inner = Objects.requireNonNullElse(ifAvailable(() -> innermost(source)), source);
+        List<DataSource> targets = !isA(inner, ROUTER)
+                ? List.of()
+                : SpringDataSources.targets(inner).stream()
+                        .flatMap(target -> Stream.ofNullable(ifAvailable(target)))
+                        .flatMap(target -> pools(target).stream())
+                        .distinct()
+                        .toList();
+        return targets.isEmpty() ? List.of(inner) : targets;
+    }
+
+    /** A scoped proxy or a router may have a target only during a request. */
+    private static @Nullable DataSource ifAvailable(Supplier<@Nullable DataSource> target) {
+        try {
+            return target.get();
+        } catch (RuntimeException outsideOfItsScope) {
+            return null;
+        }
     }
 
     /** Whether the application or another library can change each connection on its way out of the pool. */
@@ -88,7 +120,7 @@ final class DataSourceWrappers {
     }
 
     private static DataSource unwrap(DataSource source) {
-        for (Class<?> type : KNOWN.values()) {
+        for (Class<?> type : UNWRAPPED) {
             try {
                 if (source.isWrapperFor(type) && source.unwrap(type) instanceof DataSource inner) {
                     return inner;

@@ -10,11 +10,27 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /** Spring's processor of {@code @Scheduled}, which leaves the methods with {@link Durable @Durable} to Inlay but still lists them. */
 public final class DurableScheduling extends ScheduledAnnotationBeanPostProcessor {
 
     private final List<ScheduledTask> durable = new CopyOnWriteArrayList<>();
+    private final ScheduledTaskRegistrar registrar;
+
+    public DurableScheduling() {
+        this(new ScheduledTaskRegistrar());
+    }
+
+    private DurableScheduling(ScheduledTaskRegistrar registrar) {
+        super(registrar);
+        this.registrar = registrar;
+    }
+
+    /** Has the application's scheduler and observation registry, once the context is refreshed. */
+    public ScheduledTaskRegistrar registrar() {
+        return registrar;
+    }
 
     @Override
     protected void processScheduled(Scheduled scheduled, Method method, Object bean) {

@@ -4,6 +4,7 @@ import dev.inlay.InlayRuntime;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.autoconfigure.InlayAutoConfiguration;
 import dev.inlay.spring.internal.VirtualThreads;
+import dev.inlay.spring.internal.call.SpringAnnotations;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.workflow.WorkflowClient;
 import dev.inlay.workflow.internal.LazyWorkflows;
@@ -13,6 +14,7 @@ import dev.inlay.workflow.internal.typed.WorkflowOutbox;
 import java.util.concurrent.Executors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -50,7 +52,8 @@ public class InlayWorkflowAutoConfiguration {
                         ? VirtualThreads.executor(name)
                         : Executors.newCachedThreadPool(DetachedThreads.factory(name)),
                 Boolean.TRUE.equals(properties.workflows().strict()),
-                beans.getBeanProvider(ReplayMode.class).getIfAvailable(() -> ReplayMode.ON_CACHE_MISS));
+                beans.getBeanProvider(ReplayMode.class).getIfAvailable(() -> ReplayMode.ON_CACHE_MISS),
+                new SpringAnnotations(new EmbeddedValueResolver(beans)));
     }
 
     @Bean

@@ -2,11 +2,14 @@ package dev.inlay.spring.internal.workflow;
 
 import dev.inlay.InlayRuntime;
 import dev.inlay.error.InlayException;
+import dev.inlay.internal.call.AnnotationReader;
 import dev.inlay.internal.call.WorkAdmission;
 import dev.inlay.spring.InlayProperties;
 import dev.inlay.spring.internal.VirtualThreads;
 import dev.inlay.spring.internal.call.BackgroundMethods;
+import dev.inlay.spring.internal.call.SpringAnnotations;
 import dev.inlay.spring.lifecycle.LifecyclePhases;
+import dev.inlay.time.BlockingCalls;
 import dev.inlay.time.internal.DetachedThreads;
 import dev.inlay.time.internal.ElasticScheduler;
 import dev.inlay.workflow.Activities;
@@ -150,6 +153,7 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
 
     /** The workflow that calls an activity knows only the declaration. */
     private static void checkSettings(Class<?> declaration, Class<?> beanClass) {
+        AnnotationReader reader = new SpringAnnotations(text -> text);
         for (Method declared : declaration.getMethods()) {
             Activity own = ClassUtils.getMostSpecificMethod(declared, beanClass).getAnnotation(Activity.class);
             if (own != null && !own.equals(declared.getAnnotation(Activity.class))) {
@@ -157,6 +161,13 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
                         beanClass,
                         "its method " + declared.getName() + " has @Activity (expected: on the method of "
                                 + declaration.getSimpleName() + ", which has @Activities)");
+            } else if (reader.find(declaration, declared, Activity.class) == null
+                    && reader.find(beanClass, declared, Activity.class) != null) {
+                LoggerFactory.getLogger(WorkflowRegistration.class)
+                        .warn(
+                                "The activity {}.{} ignores the @Activity of another interface of its bean (cure: move it to the type with @Activities)",
+                                declaration.getSimpleName(),
+                                declared.getName());
             }
         }
     }
@@ -178,9 +189,12 @@ final class WorkflowRegistration implements SmartInitializingSingleton, SmartLif
         }
     }
 
-    /** The runtime has drained the activities by now. */
+    /** The runtime has drained the activities by now. Those that are left have not crashed. */
     @Override
     public void stop() {
+        if (worker != null) {
+            BlockingCalls.await(worker.crashes().close(), "a shutdown", "another thread");
+        }
         isRunning = false;
     }
 

@@ -25,7 +25,7 @@ class OriginalAdviceTests {
 
     @Test
     void an_async_method_without_a_result_is_not_awaited() {
-        ProxyAdvice advice = new ProxyAdvice(Desk.class, ClassUtils.getMethod(Desk.class, "send"), false);
+        ProxyAdvice advice = new ProxyAdvice(Desk.class, ClassUtils.getMethod(Desk.class, "send"), false, false);
         assertThat(advice.isAsync()).isFalse();
         assertThat(advice.harm(null, false)).contains("its failure is lost");
     }
@@ -38,7 +38,8 @@ class OriginalAdviceTests {
         factory.addAdvice((MethodInterceptor) call -> entered.add("aspect") ? call.proceed() : null);
         factory.addAdvice(new TransactionInterceptor());
         Desk desk = (Desk) factory.getProxy();
-        ProxyAdvice advice = new ProxyAdvice(Desk.class, ClassUtils.getMethod(Desk.class, "save"), followsSpring);
+        ProxyAdvice advice =
+                new ProxyAdvice(Desk.class, ClassUtils.getMethod(Desk.class, "save"), followsSpring, false);
         assertThat(advice.harm(desk, true) == null).isEqualTo(followsSpring);
 
         advice.callWith(rest -> entered.add("transaction") ? rest.call() : null, desk, () -> {

@@ -1,0 +1,122 @@
+package dev.inlay.spring.outbox;
+
+import dev.inlay.internal.call.RunAbortedException;
+import dev.inlay.internal.call.RunStop;
+import dev.inlay.internal.call.RunTransactions;
+import dev.inlay.internal.call.SupervisedRun;
+import dev.inlay.job.internal.delivery.TriggerClaim;
+import dev.inlay.job.internal.run.ActiveRun;
+import dev.inlay.time.BlockingCalls;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+
+/** Shows a {@link SupervisedRun} the transactions that begin anywhere below its method, and asks it before each commit. */
+record RunTransactionListener(@Nullable JdbcRunTransactions jdbc) implements TransactionExecutionListener {
+
+    /** Adds a listener to each transaction manager, also to a lazy one. */
+    static final class Installer implements BeanPostProcessor, PriorityOrdered {
+
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (bean instanceof AbstractPlatformTransactionManager manager) {
+                TransactionListeners.add(
+                        manager,
+                        new RunTransactionListener(
+                                ConnectionPools.property(manager, "dataSource") instanceof DataSource source
+                                        ? new JdbcRunTransactions(source)
+                                        : null));
+            }
+            return bean;
+        }
+
+        /** Before a proxy hides the manager. */
+        @Override
+        public int getOrder() {
+            return LOWEST_PRECEDENCE;
+        }
+    }
+
+    @Override
+    public void beforeBegin(TransactionExecution transaction) {
+        SupervisedRun run = SupervisedRun.current();
+        // A savepoint commits nothing.
+        if (run != null && !transaction.isNested()) {
+            run.transactions().beforeBegin(transaction, Objects.toString(transaction.getTransactionName(), ""));
+        }
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+        RunTransactions.Open open = find(transaction);
+        if (failure != null) {
+            ended(transaction, false);
+        } else if (open != null && jdbc != null) {
+            open.setCancellation(jdbc.cancellation());
+        }
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+        RunTransactions.Open open = find(transaction);
+        if (open == null) {
+            return;
+        }
+        SupervisedRun run = Objects.requireNonNull(SupervisedRun.current());
+        run.transactions().checkCommit(open);
+        if (!transaction.isReadOnly()) {
+            try {
+                useClaim(ActiveRun.currentClaim(), open);
+            } catch (RunAbortedException lost) {
+                run.stop(RunStop.lostClaim());
+                // The interrupt must not break the rollback.
+                Thread.interrupted();
+                throw lost;
+            }
+        }
+    }
+
+    private void useClaim(TriggerClaim claim, RunTransactions.Open open) {
+        Runnable completion = open.hasAllWork() && jdbc != null ? jdbc.complete(claim) : null;
+        if (completion != null) {
+            open.afterCommit(completion);
+        } else if (claim.isInDoubt()) {
+            BlockingCalls.await(claim.check(), "a commit", "R2DBC");
+        }
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+        ended(transaction, failure == null);
+    }
+
+    @Override
+    public void beforeRollback(TransactionExecution transaction) {
+        RunTransactions.Open open = find(transaction);
+        if (open != null) {
+            open.setCancellation(null);
+        }
+    }
+
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+        ended(transaction, false);
+    }
+
+    private static RunTransactions.@Nullable Open find(TransactionExecution transaction) {
+        SupervisedRun run = SupervisedRun.current();
+        return run == null ? null : run.transactions().find(transaction);
+    }
+
+    private static void ended(TransactionExecution transaction, boolean isCommitted) {
+        SupervisedRun run = SupervisedRun.current();
+        if (run != null) {
+            run.transactions().ended(transaction, isCommitted);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.inlay.internal.call;
+
+import dev.inlay.time.Durations;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The order to stop a {@link SupervisedRun}.
+ *
+ * @param reason what the run fails with
+ */
+public record RunStop(StopCause cause, Exception reason) {
+
+    /** @param what is missing, as {@code ended within} */
+    public static RunStop timeout(String what, Duration limit) {
+        return new RunStop(
+                StopCause.TIMEOUT, new TimeoutException("it has not " + what + " " + Durations.format(limit)));
+    }
+
+    public static RunStop cancellation(String message) {
+        return new RunStop(StopCause.CANCELLATION, new CancellationException(message));
+    }
+
+    public static RunStop lostClaim() {
+        return new RunStop(StopCause.LOST_CLAIM, RunAbortedException.lostClaim());
+    }
+
+    static RunStop shutdown() {
+        return new RunStop(StopCause.SHUTDOWN, RunAbortedException.shutdown(null));
+    }
+
+    static RunStop callerLeft() {
+        return new RunStop(StopCause.TIMEOUT, new CancellationException("its caller has ceased to wait"));
+    }
+}

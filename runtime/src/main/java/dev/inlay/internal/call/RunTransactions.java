@@ -1,0 +1,112 @@
+package dev.inlay.internal.call;
+
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open transactions of a {@link SupervisedRun}, wherever they have begun. A statement ignores an interrupt, and a method may catch
+ * one, so a stop cancels their statements and vetoes their commits. A transaction that begins after the stop may commit, so that the
+ * method can record its failure. Thread-safe.
+ */
+public final class RunTransactions {
+
+    private final SupervisedRun run;
+    private final Map<Object, Open> open = new ConcurrentHashMap<>();
+
+    /** One transaction. Its lock keeps the connection from returning to the pool while a cancellation is on its way. */
+    public static final class Open {
+
+        private final boolean recordsFailure;
+        private final ReentrantLock lock = new ReentrantLock();
+        private volatile @Nullable Runnable cancelStatement;
+        private boolean hasAllWork;
+        private Runnable afterCommit = () -> {};
+
+        private Open(boolean recordsFailure) {
+            this.recordsFailure = recordsFailure;
+        }
+
+        /** @param cancel may block; null before the transaction ends */
+        public void setCancellation(@Nullable Runnable cancel) {
+            lock.lock();
+            try {
+                cancelStatement = cancel;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void cancelStatement() {
+            lock.lock();
+            try {
+                Runnable cancel = cancelStatement;
+                if (cancel != null) {
+                    cancel.run();
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        /** Whether it is the transaction of the method, and the method has succeeded. */
+        public boolean hasAllWork() {
+            return hasAllWork;
+        }
+
+        public void afterCommit(Runnable action) {
+            afterCommit = action;
+        }
+    }
+
+    RunTransactions(SupervisedRun run) {
+        this.run = run;
+    }
+
+    /** @param name Spring names a transaction after its method. That of the run itself records no failure, even if it begins late */
+    public void beforeBegin(Object transaction, String name) {
+        open.put(transaction, new Open(run.stopOrder() != null && !name.endsWith(run.name())));
+    }
+
+    /** Null if it has not begun in this run. */
+    public @Nullable Open find(Object transaction) {
+        return open.get(transaction);
+    }
+
+    /** The method has returned normally, and its transaction advice has not yet. */
+    public void methodSucceeded() {
+        if (open.size() == 1) {
+            open.values().forEach(own -> own.hasAllWork = true);
+        }
+    }
+
+    /** @throws CancellationException if the transaction must not commit */
+    public void checkCommit(Open transaction) {
+        RunStop stop = run.stopOrder();
+        if (stop != null && isVetoed(transaction, stop)) {
+            throw new CancellationException("the transaction is rolled back, because " + run.name() + " was stopped: "
+                    + stop.reason().getMessage());
+        }
+    }
+
+    private static boolean isVetoed(Open transaction, RunStop stop) {
+        return !transaction.recordsFailure || !stop.cause().allowsLaterCommits();
+    }
+
+    public void ended(Object transaction, boolean isCommitted) {
+        Open ended = open.remove(transaction);
+        if (ended != null) {
+            ended.setCancellation(null);
+            if (isCommitted) {
+                ended.afterCommit.run();
+            }
+        }
+    }
+
+    /** May block. */
+    void cancelStatements(RunStop stop) {
+        open.values().stream().filter(each -> isVetoed(each, stop)).forEach(Open::cancelStatement);
+    }
+}

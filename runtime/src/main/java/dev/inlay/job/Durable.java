@@ -18,7 +18,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Any method with the annotation can be {@linkplain JobClient#enqueue enqueued} as a background task. No other method can be called
- * from a stored task. A method can be called twice for one task or due time, so it must be idempotent.
+ * from a stored task. A method can be called twice for one task or due time, so it must be idempotent. If it has
+ * {@code @Transactional} and the cluster is in the database of that transaction, the transaction also completes the task, and so commits once.
  *
  * <p>Placeholders such as {@code ${mail.rate}} are resolved in all texts.
  */

@@ -86,16 +86,8 @@ final class OrderService implements AutoCloseable {
         process.awaitReady(() -> !linesAfter("Serving calls of app id").isEmpty());
     }
 
-    void signal(String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder(
-                                "kill",
-                                "-" + name,
-                                Long.toString(process.handle().pid()))
-                        .inheritIO()
-                        .start()
-                        .waitFor())
-                .isZero();
-    }
+    void signal(String name) {
+ProcessSignals.send(name, process.handle().pid());}
 
     void awaitExit() {
         assertThat(process.handle().onExit()).succeedsWithin(Duration.ofMinutes(1));

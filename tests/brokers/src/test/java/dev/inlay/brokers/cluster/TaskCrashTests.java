@@ -37,7 +37,7 @@ class TaskCrashTests {
             new JdbcTemplate(new DriverManagerDataSource(database.jdbcUrl()))
                     .execute("create table ready (worker int)");
             try {
-                IntStream.range(0, 3).forEach(index -> workers.add(start(database, folder, index)));
+                IntStream.range(0, 3).forEach(index -> workers.add(start(TaskWorker.class, database, folder, index)));
                 workers.forEach(worker -> worker.awaitReady(
                         () -> !events(List.of(worker), "enqueued").isEmpty()));
                 ChildProcess victim = await().atMost(LIMIT)
@@ -64,15 +64,16 @@ class TaskCrashTests {
         }
     }
 
-    private static ChildProcess start(ChaosDatabase database, Path folder, int index) {
+    static ChildProcess start(Class<?> main, ChaosDatabase database, Path folder, int index, String... properties) {
         List<String> command = new ArrayList<>(ChildProcess.javaCommand(
                 List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dworker=" + index),
-                TaskWorker.class,
+main,
                 "--spring.application.name=tasks",
                 "--spring.main.web-application-type=none",
                 "--inlay.host-address=127.0.0.1",
                 "--spring.main.keep-alive=true"));
         command.addAll(database.properties());
+command.addAll(List.of(properties));
         return ChildProcess.start(command, Map.of("HOME", folder.toString()), folder.resolve(index + ".log"));
     }
 

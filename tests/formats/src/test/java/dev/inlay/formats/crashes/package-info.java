@@ -1,0 +1,5 @@
+/** Failed tasks, and the counts of crashes. */
+@NullMarked
+package dev.inlay.formats.crashes;
+
+import org.jspecify.annotations.NullMarked;

@@ -12,7 +12,7 @@
   <description>What releases have stored opens whole, and what later ones store is refused</description>
 
   <dependencies>
-    <!-- The tests of brokers and of the outbox use the kit and the fixtures, too. -->
+    <!-- The tests of brokers, of services and of the outbox use the kit and the fixtures, too. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -92,6 +92,12 @@
       <artifactId>inlay-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.inlay</groupId>
+      <artifactId>inlay-format-tests</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For the order of the build: a test runs the packaged sidecar. -->
     <dependency>
       <groupId>dev.inlay</groupId>

@@ -2,6 +2,7 @@ package dev.inlay.controlplane.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
@@ -112,10 +113,15 @@ class StoredSchedulerTests {
         }
     }
 
-    @Test
-    void theQueuesOfMethodsAndTheDocumentsOpen() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "after-89d4ba38, 2026-11-02T08:51:09.077Z, 2026-11-02T08:00:01.250Z, 856506d9-80af-41fb-9257-a107cb98697f, 8b6fdc8cb97f4687",
+        "29c4e4d7, 2026-11-02T08:55:53.080Z, 2026-11-02T08:00:00Z, 3873efdc-3d68-4033-9e53-2d739c19edbe, 0e2f7d6cd14e5034"
+    })
+    void theQueuesOfMethodsAndTheDocumentsOpen(String release, Instant retry, String paused, String pauses, String run)
+            throws Exception {
         String url = empty("sqlite");
-        execute(url, Files.readString(FIXTURES.resolve("after-89d4ba38/scheduler-tasks-sqlite.sql")));
+        execute(url, Files.readString(FIXTURES.resolve(release + "/scheduler-tasks-sqlite.sql")));
         String shop = "app||default||shop||";
         String durable = shop + "#Mailer.print";
         String named = shop + "#overdue-*#";
@@ -125,7 +131,6 @@ class StoredSchedulerTests {
             assertThat(await(store.parkedTargets())).containsExactlyInAnyOrder(durable, named);
             Trigger print = only(await(store.claimParked(durable, 10)));
             Trigger overdue = only(await(store.claimParked(named, 10)));
-            Instant retry = Instant.parse("2026-11-02T08:51:09.077Z");
             assertThat(await(store.claimDue(retry.minusMillis(1), 10)))
                     .isEqualTo(new JobStore.Claimed(List.of(), retry));
             Trigger send = only(await(store.claimDue(retry, 10)).triggers());
@@ -146,16 +151,15 @@ class StoredSchedulerTests {
 
             DocumentStore documents = store.documents();
             assertThat(await(documents.get(SchedulerDocuments.PAUSED + shop + "Mailer.send")))
-                    .isEqualTo("2026-11-02T08:00:01.250Z");
-            assertThat(await(documents.get(SchedulerDocuments.PAUSES_VERSION)))
-                    .isEqualTo("856506d9-80af-41fb-9257-a107cb98697f");
+                    .isEqualTo(paused);
+            assertThat(await(documents.get(SchedulerDocuments.PAUSES_VERSION))).isEqualTo(pauses);
             String rate = SchedulerDocuments.RATE + shop + "Mailer.send";
             assertThat(await(documents.get(rate)))
                     .isEqualTo("{\"last\":\"2026-11-02T08:00:00Z\",\"reservedFor\":null}");
             documents.expire(Instant.parse("2026-11-02T09:10:01Z")).block(LIMIT);
             assertThat(documents.get(rate).block(LIMIT)).isNull();
             assertThat(await(documents.get(SchedulerDocuments.RUNS + shop + "Mailer.send/failed/ffffffffffffffff")))
-                    .contains("8b6fdc8cb97f4687", "rendering", "connection refused");
+                    .contains(run, "rendering", "connection refused");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.inlay.brokers;
 
 import dev.inlay.component.ComponentFactory;
 import dev.inlay.component.postgres.PostgresClusterStoreFactory;
+import dev.inlay.formats.ReleasedClusterTasksKit;
 import dev.inlay.formats.StoredClusterKit;
 import dev.inlay.formats.StoredClusterTasksKit;
 import java.io.IOException;
@@ -56,6 +57,26 @@ class StoredPostgresClusterTests extends StoredClusterKit {
         @Override
         protected Map<String, String> load() throws IOException, SQLException {
             return LoadedDatabase.of(server, "after-89d4ba38/cluster-tasks-postgresql.sql")
+                    .metadata();
+        }
+    }
+
+    @Nested
+    class ReleasedTasks extends ReleasedClusterTasksKit {
+
+        @Override
+        protected Failure failure() {
+            return new Failure(Instant.parse("2026-11-02T08:59:04.985622Z"), "562f6cf6aaddc385", "vm:15321");
+        }
+
+        @Override
+        protected ComponentFactory factory() {
+            return new PostgresClusterStoreFactory();
+        }
+
+        @Override
+        protected Map<String, String> load() throws IOException, SQLException {
+            return LoadedDatabase.of(server, "29c4e4d7/cluster-tasks-postgresql.sql")
                     .metadata();
         }
     }

@@ -25,7 +25,7 @@ public final class RecordedJobMethods {
     /** Returns a list that gets the method, the data and the stored context of each call. */
     public static List<String> addTo(InlayRuntime runtime) {
         List<String> calls = new CopyOnWriteArrayList<>();
-        for (String name : List.of("Mailer.send", "Mailer.print", "invoice-*")) {
+        for (String name : List.of("Mailer.send", "Mailer.print", "Mailer.fax", "invoice-*")) {
             boolean isDurable = !name.endsWith("*");
             runtime.client(JobRegistry.class)
                     .add(new JobDefinition(

@@ -41,8 +41,8 @@ import reactor.core.publisher.Mono;
 /** What each fixture with the tasks of a cluster has: the queues of methods, pauses, limits and runs of an instance that was killed. */
 public abstract class StoredClusterTasksKit {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Instant CREATED = Instant.parse("2026-11-02T08:00:00Z");
+    static final Duration LIMIT = Duration.ofSeconds(60);
+    static final Instant CREATED = Instant.parse("2026-11-02T08:00:00Z");
     private static final String SEND = "inlay.task:Mailer.send:key.user-7";
     private static final String PRINT = "inlay.task:Mailer.print:key";
 
@@ -153,7 +153,7 @@ public abstract class StoredClusterTasksKit {
                         "Mailer.print [\"later\"] {mdc.tenant=north}");
     }
 
-    private InlayRuntime memberAt(String time) throws Exception {
+    final InlayRuntime memberAt(String time) throws Exception {
         Map<String, String> metadata = load();
         expelWriter(metadata);
         InlayRuntime member = InlayRuntimes.builder(RuntimeOptions.of("shop")

@@ -66,4 +66,23 @@ class StoredRedisClusterTests extends StoredClusterKit {
             return replaceData("after-89d4ba38/cluster-tasks.redis");
         }
     }
+
+    @Nested
+    class ReleasedTasks extends ReleasedClusterTasksKit {
+
+        @Override
+        protected Failure failure() {
+            return new Failure(Instant.parse("2026-11-02T08:51:18.874559Z"), "889de6ce43fda2b5", "vm:15319");
+        }
+
+        @Override
+        protected ComponentFactory factory() {
+            return new RedisClusterStoreFactory();
+        }
+
+        @Override
+        protected Map<String, String> load() throws IOException {
+            return replaceData("29c4e4d7/cluster-tasks.redis");
+        }
+    }
 }

@@ -21,9 +21,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Mono;
@@ -32,7 +32,7 @@ import reactor.core.publisher.Mono;
 @SuppressWarnings("NullAway.Init")
 class StoredTasksTests {
 
-    private static final String FIXTURE = "after-89d4ba38/local-tasks.sql";
+    private static final String FIXTURE = "/local-tasks.sql";
     private static final String NOTHING_DUE = "2026-11-02T08:20:00Z";
     private static final String METHOD = "Mailer.send";
     private static final String TASK = "inlay.task:Mailer.send:key.user-7";
@@ -43,26 +43,25 @@ class StoredTasksTests {
     @TempDir
     Path folder;
 
-    @Test
-    void theBackOffThePauseTheRateAndTheRunsOpenWithAllTheirFields() throws Exception {
-        try (LoadedStore store = new LoadedStore(FIXTURE, folder, NOTHING_DUE)) {
+    @ParameterizedTest
+    @CsvSource({
+        "after-89d4ba38, 2026-11-02T08:50:42.670324373Z, 1df772e3ab40ed0c, vm:19430",
+        "29c4e4d7, 2026-11-02T08:51:32.242194751Z, 4158877baa281003, vm:32416"
+    })
+    void theBackOffThePauseTheRateAndTheRunsOpenWithAllTheirFields(
+            String release, Instant retry, String run, String instance) throws Exception {
+        try (LoadedStore store = new LoadedStore(release + FIXTURE, folder, NOTHING_DUE)) {
             InlayRuntime runtime = store.start(store.manifest());
             BlockingJobClient jobs = runtime.client(JobClient.class).blocking();
 
-            assertThat(jobs.status(TASK))
-                    .isEqualTo(new JobStatus(
-                            TASK,
-                            METHOD,
-                            JobStatus.State.SCHEDULED,
-                            Instant.parse("2026-11-02T08:50:42.670324373Z"),
-                            1));
+            assertThat(jobs.status(TASK)).isEqualTo(new JobStatus(TASK, METHOD, JobStatus.State.SCHEDULED, retry, 1));
             assertThat(jobs.paused()).containsExactly("digest");
             assertThat(status(jobs, "digest").state()).isEqualTo(JobStatus.State.PAUSED);
             assertThat(status(jobs, "sweep").nextTime()).isEqualTo("2026-11-02T13:00:01.250Z");
             assertThat(takeStart(runtime).block(LIMIT)).isEqualTo(new StartRate.Grant(0, Duration.ofMinutes(40)));
             assertThat(jobs.failedRuns(TASK, 10))
                     .containsExactly(new JobRun(
-                            "1df772e3ab40ed0c",
+                            run,
                             TASK,
                             METHOD,
                             JobRun.State.FAILED,
@@ -70,26 +69,28 @@ class StoredTasksTests {
                             Instant.parse("2026-11-02T07:59:59.500Z"),
                             Instant.parse("2026-11-02T08:00:00Z"),
                             Duration.ofMillis(1250),
-                            "vm:19430",
+                            instance,
                             new JobRun.Progress(3, 10, "rendering"),
                             "java.lang.IllegalStateException: no mail server\nCaused by: java.io.IOException: connection refused",
                             List.of()));
         }
     }
 
-    @Test
-    void theTaskRunsWithItsArgumentsAndItsContext() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"after-89d4ba38", "29c4e4d7"})
+    void theTaskRunsWithItsArgumentsAndItsContext(String release) throws Exception {
         try (ConfigurableApplicationContext shop =
-                Mailer.start(LoadedStore.sqlite(FIXTURE, folder), StoppedClock.at("2026-11-02T09:00:00Z"))) {
+                Mailer.start(LoadedStore.sqlite(release + FIXTURE, folder), StoppedClock.at("2026-11-02T09:00:00Z"))) {
             assertThat(shop.getBean(Mailer.class).sent)
                     .succeedsWithin(LIMIT)
                     .isEqualTo("Mail[subject=Welcome, copies=2] to 7 of north in attempt 2");
         }
     }
 
-    @Test
-    void theSchedulesContinueWithSpringsMeaning() throws Exception {
-        try (LoadedStore store = new LoadedStore(FIXTURE, folder, "2026-11-03T08:30:00Z")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"after-89d4ba38", "29c4e4d7"})
+    void theSchedulesContinueWithSpringsMeaning(String release) throws Exception {
+        try (LoadedStore store = new LoadedStore(release + FIXTURE, folder, "2026-11-03T08:30:00Z")) {
             InlayRuntime runtime = store.start(store.manifest());
             JobClient client = runtime.client(JobClient.class);
             client.handle("digest", TypeRef.of(String.class), data -> Mono.empty());
@@ -110,7 +111,7 @@ class StoredTasksTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aNewerDocumentIsRefusedAndKept(boolean isInContent) throws Exception {
-        try (LoadedStore store = new LoadedStore(FIXTURE, folder, NOTHING_DUE)) {
+        try (LoadedStore store = new LoadedStore("29c4e4d7" + FIXTURE, folder, NOTHING_DUE)) {
             String rate = newer(store.text(RATE), isInContent);
             String runs = newer(store.text(RUNS), isInContent);
             store.replace(RATE, rate);

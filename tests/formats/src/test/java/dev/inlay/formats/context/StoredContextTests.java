@@ -13,8 +13,9 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 class StoredContextTests {
@@ -29,11 +30,13 @@ class StoredContextTests {
         ContextRegistry.getInstance().removeThreadLocalAccessor("tenant");
     }
 
-    @Test
-    void eventsRemindersAndActivitiesRunInTheContextThatWasStoredWithThem(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"after-89d4ba38", "29c4e4d7"})
+    void eventsRemindersAndActivitiesRunInTheContextThatWasStoredWithThem(String release, @TempDir Path folder)
+            throws Exception {
         Path file = folder.resolve("stored.db");
         try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-            new Fixture("after-89d4ba38/context.sql").loadInto(database);
+            new Fixture(release + "/context.sql").loadInto(database);
         }
 
         try (ConfigurableApplicationContext shop = Reception.start(file, StoppedClock.at("2026-11-02T09:00:00Z"))) {

@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import reactor.core.publisher.Mono;
@@ -62,10 +62,9 @@ class StoredTaskRowsTests {
             runtime.client(JobChanges.class).orElse(event -> Mono.error(new AssertionError(event.pubsub()))),
             time);
 
-    @BeforeEach
-    void load() throws IOException, SQLException {
+    private void load(String release) throws IOException, SQLException {
         try (Connection connection = h2.getConnection()) {
-            new Fixture("after-89d4ba38/tasks-h2.sql").loadInto(connection);
+            new Fixture(release + "/tasks-h2.sql").loadInto(connection);
         }
         // Otherwise the relay would wait for the lease of the writer to end.
         sql.execute("DELETE FROM inlay_outbox_lease");
@@ -77,8 +76,11 @@ class StoredTaskRowsTests {
         database.close();
     }
 
-    @Test
-    void they_run_with_their_data_and_their_context_unless_their_key_is_taken() {
+    @ParameterizedTest
+    @ValueSource(strings = {"after-89d4ba38", "29c4e4d7"})
+    void they_run_with_their_data_and_their_context_unless_their_key_is_taken(String release)
+            throws IOException, SQLException {
+        load(release);
         String tomorrow = "inlay.task:Mailer.print:key.tomorrow";
         String taken = "inlay.task:Mailer.print:key.taken";
         Instant nextYear = Instant.parse("2027-01-01T00:00:00Z");

@@ -47,21 +47,25 @@ final class Components implements AfterEachCallback {
 
     /** @param kind as in the name of the factory, such as {@code LockStore} */
     static TestManifest manifest(String kind, String url) {
-        return manifest(kind, new Source(url, DRIVER));
+        return TestManifest.of(factory(kind, url));
     }
 
     /** On a data source of the driver, which ignores Inlay's properties. */
     static TestManifest withFixedSettings(String kind, String url) {
-        return manifest(kind, new Source(url, (changed, ignored) -> DriverManager.getConnection(url)));
+        return TestManifest.of(factory(kind, new Source(url, (changed, ignored) -> DriverManager.getConnection(url))));
     }
 
-    private static TestManifest manifest(String kind, Source source) {
+    static ComponentFactory factory(String kind, String url) {
+        return factory(kind, new Source(url, DRIVER));
+    }
+
+    private static ComponentFactory factory(String kind, Source source) {
         try {
             Constructor<?> factory = Class.forName("dev.inlay.component.mysql.MySql" + kind + "Factory")
                     .getDeclaredConstructor(Supplier.class);
             factory.setAccessible(true);
             Supplier<ApplicationConnections> application = () -> source;
-            return TestManifest.of((ComponentFactory) factory.newInstance(application));
+            return (ComponentFactory) factory.newInstance(application);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(kind, e);
         }

@@ -9,6 +9,9 @@ import com.google.protobuf.ByteString;
 import dev.inlay.cluster.internal.ClusterStore;
 import dev.inlay.cluster.internal.MemberStore;
 import dev.inlay.component.Component;
+import dev.inlay.component.ComponentFactory;
+import dev.inlay.formats.Fixture;
+import dev.inlay.formats.ReleasedClusterTasksKit;
 import dev.inlay.job.internal.store.FailedJobs;
 import dev.inlay.job.internal.store.JobStore;
 import dev.inlay.job.internal.trigger.Trigger;
@@ -20,44 +23,49 @@ import dev.inlay.testkit.component.Calls;
 import dev.inlay.testkit.internal.server.MySqlServer;
 import dev.inlay.testkit.internal.server.MySqlServer.Vendor;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Opens the first version of the tables for members, jobs, locks and events. */
 class StoredMySqlClusterTests {
 
-    private static final Path FIXTURE = Path.of("../formats/fixtures/after-89d4ba38/cluster-mysql.sql");
+    private static final String FIXTURE = "/cluster-mysql.sql";
     private static final Instant DUE = Instant.parse("2026-11-02T08:00:00Z");
 
     @RegisterExtension
     final Components components = new Components();
 
-    private static String load(Vendor vendor, String change) throws IOException {
+    private static String load(Vendor vendor, String fixture, String change) throws IOException {
         MySqlServer server = MySqlServer.shared(vendor);
         String database = server.createDatabase();
-        server.execute("USE " + database + ";\n" + Files.readString(FIXTURE) + change);
+        server.execute("USE " + database + ";\n" + new Fixture(fixture).text() + change);
         return server.jdbcUrl(database);
     }
 
     @ParameterizedTest
-    @EnumSource
-    void membersDocumentsAndJobsOpenWhole(Vendor vendor) throws IOException {
-        ClusterStore cluster =
-                components.open(Components.manifest("ClusterStore", load(vendor, "")), ClusterStore.class);
+    @CsvSource({
+        "MARIADB, after-89d4ba38, 1798841280335795",
+        "MYSQL, after-89d4ba38, 1798841280335795",
+        "MARIADB, 29c4e4d7, 1798923747762620",
+        "MYSQL, 29c4e4d7, 1798923747762620"
+    })
+    void membersDocumentsAndJobsOpenWhole(Vendor vendor, String release, long version) throws IOException {
+        // The lease that has ended moves into the past of any server's clock.
+        String url =
+                load(vendor, release + FIXTURE, "UPDATE inlay_cluster_members SET expires_at = 1 WHERE id = 'gone'");
+        ClusterStore cluster = components.open(Components.manifest("ClusterStore", url), ClusterStore.class);
         JobStore jobs = cluster.jobs("sales", "shop");
 
-        assertThat(result(cluster.list()).version()).isEqualTo(1798841280335795L);
+        assertThat(result(cluster.list()).version()).isEqualTo(version);
         assertThat(result(cluster.evictExpired().then(cluster.list())).rows())
                 .containsExactly(new MemberStore.Row(
                         "shop/Zürich", "{\"port\":1}", new MemberStore.Acknowledgement(7, "[[\"Cart\",\"7\"]]")));
@@ -79,17 +87,22 @@ class StoredMySqlClusterTests {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void locksAndEventsOpenWhole(Vendor vendor) throws IOException {
+    @CsvSource({
+        "MARIADB, after-89d4ba38, 1798841280585504",
+        "MYSQL, after-89d4ba38, 1798841280585504",
+        "MARIADB, 29c4e4d7, 1798923748245020",
+        "MYSQL, 29c4e4d7, 1798923748245020"
+    })
+    void locksAndEventsOpenWhole(Vendor vendor, String release, long token) throws IOException {
         // The server's clock cannot be set, so the expiry that has passed moves into the past of any clock.
-        String url = load(vendor, "UPDATE inlay_pubsub_messages SET expires_at = 1 WHERE id = 3");
+        String url = load(vendor, release + FIXTURE, "UPDATE inlay_pubsub_messages SET expires_at = 1 WHERE id = 3");
         LockStore locks = components.open(Components.manifest("LockStore", url), LockStore.class);
         MessageBroker broker = components.open(Components.manifest("Broker", url), MessageBroker.class);
         Duration hour = Duration.ofHours(1);
 
         assertThat(Calls.await(locks.tryLock("Zürich", "bob", hour))).isNull();
         assertThat(result(locks.renew("Zürich", "ann", hour))).isTrue();
-        assertThat(result(locks.tryLock("free", "ann", hour))).isGreaterThan(1798841280585504L);
+        assertThat(result(locks.tryLock("free", "ann", hour))).isGreaterThan(token);
         List<BrokerMessage> received = result(Flux.<BrokerMessage>create(sink -> sink.onDispose(broker.subscribe(
                                 new SubscribeRequest("Käufe", "billing", Map.of(), 1, Mono.never()),
                                 message -> Mono.fromRunnable(() -> sink.next(message)))
@@ -104,9 +117,49 @@ class StoredMySqlClusterTests {
     @CsvSource({"ClusterStore, inlay_cluster_version", "LockStore, inlay_locks_version", "Broker, inlay_pubsub_version"
     })
     void newerTablesAreRefused(String kind, String mark) throws IOException {
-        String url = load(Vendor.MARIADB, "INSERT INTO " + mark + " VALUES (99)");
+        String url = load(Vendor.MARIADB, "29c4e4d7" + FIXTURE, "INSERT INTO " + mark + " VALUES (99)");
 
         assertThatThrownBy(() -> components.open(Components.manifest(kind, url), Component.class))
                 .hasMessageContainingAll("format version 99", "up to 1");
+    }
+
+    @Nested
+    class TasksInMySql extends Tasks {
+        TasksInMySql() {
+            super(Vendor.MYSQL);
+        }
+    }
+
+    @Nested
+    class TasksInMariaDb extends Tasks {
+        TasksInMariaDb() {
+            super(Vendor.MARIADB);
+        }
+    }
+
+    abstract static class Tasks extends ReleasedClusterTasksKit {
+
+        private final Vendor vendor;
+        private String url = "";
+
+        Tasks(Vendor vendor) {
+            this.vendor = vendor;
+        }
+
+        @Override
+        protected Failure failure() {
+            return new Failure(Instant.parse("2026-11-02T08:55:25.109225Z"), "c0d0b242727a1e53", "vm:17456");
+        }
+
+        @Override
+        protected ComponentFactory factory() {
+            return Components.factory("ClusterStore", url);
+        }
+
+        @Override
+        protected Map<String, String> load() throws IOException {
+            url = StoredMySqlClusterTests.load(vendor, "29c4e4d7/cluster-tasks-mysql.sql", "");
+            return Map.of();
+        }
     }
 }

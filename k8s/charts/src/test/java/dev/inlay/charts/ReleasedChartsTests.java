@@ -44,18 +44,22 @@ class ReleasedChartsTests {
         "9b05492e, inlay, default, ''",
         "cedbf669, inlay, default, ''",
         "89d4ba38, inlay, default, ''",
+        "29c4e4d7, inlay, default, ''",
         "002a84f9, inlay, single-process, global.singleProcess.enabled=true",
         "9b05492e, inlay, single-process, global.singleProcess.enabled=true",
         "cedbf669, inlay, single-process, global.singleProcess.enabled=true",
         "89d4ba38, inlay, single-process, global.singleProcess.enabled=true",
+        "29c4e4d7, inlay, single-process, global.singleProcess.enabled=true",
         "002a84f9, order-demo, default, redis.password=mine",
         "9b05492e, order-demo, default, redis.password=mine",
         "cedbf669, order-demo, default, redis.password=mine",
         "89d4ba38, order-demo, default, redis.password=mine",
+        "29c4e4d7, order-demo, default, redis.password=mine",
         "002a84f9, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true",
         "9b05492e, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true",
         "cedbf669, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true",
-        "89d4ba38, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true"
+        "89d4ba38, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true",
+        "29c4e4d7, order-demo, storage, redis.password=mine redis.storage=2Gi runtime=sidecar ingress.enabled=true"
     })
     void theValuesOfAReleaseKeepItsObjectsAndTheirImmutableFields(
             String release, String chart, String variant, String values) throws IOException {
@@ -126,7 +130,9 @@ class ReleasedChartsTests {
         "cedbf669, order-demo, Deployment order-service",
         "cedbf669, inlay, Deployment dapr-dashboard",
         "89d4ba38, order-demo, Deployment order-service",
-        "89d4ba38, inlay, Deployment dapr-dashboard"
+        "89d4ba38, inlay, Deployment dapr-dashboard",
+        "29c4e4d7, order-demo, Deployment order-service",
+        "29c4e4d7, inlay, Deployment dapr-dashboard"
     })
     void anUpgradeCanReuseTheValues(String release, String chart, String object) throws IOException {
         assertThat(withReusedValues(release, chart).render().names()).contains(object);

@@ -1,0 +1,50 @@
+# Names and immutable fields of: helm template inlay k8s/charts/inlay -n dapr-system
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-dashboard-viewer, namespace: dapr-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-sentry, namespace: dapr-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-operator, namespace: dapr-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-injector, namespace: dapr-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-placement, namespace: dapr-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-scheduler, namespace: dapr-system}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: dapr-dashboard, namespace: dapr-system}}
+- {apiVersion: v1, kind: Secret, metadata: {name: dapr-trust-bundle, namespace: dapr-system}}
+- {apiVersion: v1, kind: ConfigMap, metadata: {name: dapr-trust-bundle, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: dapr-dashboard-viewer}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: dapr-sentry}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: dapr-operator-admin}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: dapr-injector}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: dapr-scheduler}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: dapr-dashboard}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: dapr-dashboard-viewer}, roleRef: {kind: ClusterRole, apiGroup: rbac.authorization.k8s.io, name: dapr-dashboard-viewer}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: dapr-sentry}, roleRef: {kind: ClusterRole, apiGroup: rbac.authorization.k8s.io, name: dapr-sentry}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: dapr-operator-admin}, roleRef: {kind: ClusterRole, apiGroup: rbac.authorization.k8s.io, name: dapr-operator-admin}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: dapr-injector}, roleRef: {kind: ClusterRole, apiGroup: rbac.authorization.k8s.io, name: dapr-injector}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: dapr-scheduler}, roleRef: {kind: ClusterRole, apiGroup: rbac.authorization.k8s.io, name: dapr-scheduler}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: dapr-dashboard}, roleRef: {kind: ClusterRole, apiGroup: rbac.authorization.k8s.io, name: dapr-dashboard}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dapr-sentry, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dapr-operator, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dapr-injector, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dapr-placement, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dapr-scheduler, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dapr-dashboard, namespace: dapr-system}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dapr-sentry, namespace: dapr-system}, roleRef: {kind: Role, apiGroup: rbac.authorization.k8s.io, name: dapr-sentry}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dapr-operator, namespace: dapr-system}, roleRef: {kind: Role, apiGroup: rbac.authorization.k8s.io, name: dapr-operator}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dapr-injector, namespace: dapr-system}, roleRef: {kind: Role, apiGroup: rbac.authorization.k8s.io, name: dapr-injector}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dapr-placement, namespace: dapr-system}, roleRef: {kind: Role, apiGroup: rbac.authorization.k8s.io, name: dapr-placement}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dapr-scheduler, namespace: dapr-system}, roleRef: {kind: Role, apiGroup: rbac.authorization.k8s.io, name: dapr-scheduler}}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dapr-dashboard, namespace: dapr-system}, roleRef: {kind: Role, apiGroup: rbac.authorization.k8s.io, name: dapr-dashboard}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-dashboard, namespace: dapr-system}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-sidecar-injector, namespace: dapr-system}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-api, namespace: dapr-system}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-webhook, namespace: dapr-system}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-placement-server, namespace: dapr-system}, spec: {clusterIP: None}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-scheduler-server-a, namespace: dapr-system}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-scheduler-server, namespace: dapr-system}, spec: {clusterIP: None}}
+- {apiVersion: v1, kind: Service, metadata: {name: dapr-sentry, namespace: dapr-system}}
+- {apiVersion: apps/v1, kind: Deployment, metadata: {name: dapr-dashboard, namespace: dapr-system}, spec: {selector: {matchLabels: {app: dapr-dashboard}}}}
+- {apiVersion: apps/v1, kind: Deployment, metadata: {name: dapr-sidecar-injector, namespace: dapr-system}, spec: {selector: {matchLabels: {app: dapr-sidecar-injector}}}}
+- {apiVersion: apps/v1, kind: Deployment, metadata: {name: dapr-operator, namespace: dapr-system}, spec: {selector: {matchLabels: {app: dapr-operator}}}}
+- {apiVersion: apps/v1, kind: Deployment, metadata: {name: dapr-sentry, namespace: dapr-system}, spec: {selector: {matchLabels: {app: dapr-sentry}}}}
+- {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: dapr-placement-server, namespace: dapr-system}, spec: {selector: {matchLabels: {app: dapr-placement-server}}, serviceName: dapr-placement-server, podManagementPolicy: Parallel}}
+- {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: dapr-scheduler-server, namespace: dapr-system}, spec: {selector: {matchLabels: {app: dapr-scheduler-server}}, serviceName: dapr-scheduler-server, podManagementPolicy: Parallel, volumeClaimTemplates: [{metadata: {name: dapr-scheduler-data-dir}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}
+- {apiVersion: dapr.io/v1alpha1, kind: Configuration, metadata: {name: daprsystem, namespace: dapr-system}}
+- {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: dapr-sidecar-injector}}
